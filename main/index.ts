@@ -312,9 +312,9 @@ function openGroups(
   const relaySupply = relaySupplyFor(line, store.folder);
   const around = { nearby: neighbours, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
-  const { openNode } = suspendable;
+  const { openPeerHandle } = suspendable;
   const manager = new GroupManager({
-    openNode,
+    openPeerHandle,
     views,
     store,
     log,
@@ -327,7 +327,7 @@ function openGroups(
   const user = new UserState({
     manager,
     store,
-    openNode,
+    openPeerHandle,
     log,
     site,
     notifier,
@@ -338,7 +338,7 @@ function openGroups(
     window: () => windowSession,
   });
   manager.subscribe(user);
-  const sleeper = user.devices.beforeRest(suspendable);
+  const sleeper = user.devices.withReadMarkFlush(suspendable);
   const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());

@@ -44,5 +44,5 @@ const inspectorBridge: InspectorBridge = {
 
 // Each page gets only its own bridge.
 if (location.pathname === '/inspector.html')
-  contextBridge.exposeInMainWorld('lockstepSight', inspectorBridge);
+  contextBridge.exposeInMainWorld('lockstepInspector', inspectorBridge);
 else contextBridge.exposeInMainWorld('lockstep', bridge);

@@ -302,7 +302,7 @@ export interface JoinCode {
 }
 
 /** The group's safety number: a hash of all members' names and keys, which people compare out of band. */
-export interface GroupFingerprint {
+export interface SafetyNumber {
   /** Six groups of five digits. */
   readonly digits: readonly string[];
   /** The safety number as nine English words. */

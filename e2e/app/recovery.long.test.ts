@@ -46,7 +46,8 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   await expect
     .poll(
       () =>
-        ben.devices.cameFrom(ben.status().members.find(({ admin }) => admin)?.key ?? '').invites,
+        ben.devices.descendantsOfDevice(ben.status().members.find(({ admin }) => admin)?.key ?? '')
+          .invites,
     )
     .toHaveLength(1);
   await old.kill();
@@ -109,7 +110,7 @@ test('a browser whose storage was erased comes back by its recovery file, throug
   await expect.poll(() => existsSync(path)).toBe(true);
   // Members look for a newcomer's mail only once they know of the invite.
   const { key } = ada.status().members.find(({ name }) => name === 'Ben');
-  await expect.poll(() => ada.devices.cameFrom(key).invites).toHaveLength(1);
+  await expect.poll(() => ada.devices.descendantsOfDevice(key).invites).toHaveLength(1);
 
   await app.page.goto('about:blank');
   await app.electron.evaluate(({ session }) => session.defaultSession.clearStorageData());

@@ -717,10 +717,10 @@ describe('an open group', () => {
     await vi.waitFor(() => expect(node.opened).toHaveLength(1));
     node.tell({ ...ready, host: '0.0.0.0' });
     await started;
-    expect(manager.onlyDoors.map(({ ref }) => ref)).toEqual([selected()]);
+    expect(manager.groupsWithoutOtherAdmitter.map(({ ref }) => ref)).toEqual([selected()]);
     const seen = { connected: true, suspected: false, phi: 0, rttMs: 1, commit: 0 };
     node.status = (commit) => ({ ...statusAt(commit), peers: [{ id: 8, key: keyOf(8), ...seen }] });
-    expect(manager.onlyDoors).toEqual([]);
+    expect(manager.groupsWithoutOtherAdmitter).toEqual([]);
   });
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {

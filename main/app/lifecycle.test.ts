@@ -48,7 +48,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
   const closing = {
     manager: {
       onlyHere: [],
-      onlyDoors: [{ ref: 'class', card: () => ({ name: 'Class 9b' }) }],
+      groupsWithoutOtherAdmitter: [{ ref: 'class', card: () => ({ name: 'Class 9b' }) }],
       isAnyOpen: false,
       hasUnpostedJoin: false,
       flushMail: async () => undefined,

@@ -152,7 +152,9 @@ async function staysOpenForInvitees(
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isTaken || manager.onlyHere.length > 0) return false;
-  const unasked = manager.onlyDoors.filter(({ ref }) => store.group(ref)?.doorExplained !== true);
+  const unasked = manager.groupsWithoutOtherAdmitter.filter(
+    ({ ref }) => store.group(ref)?.doorExplained !== true,
+  );
   if (unasked.length === 0) return false;
   for (const { ref } of unasked) store.note(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;

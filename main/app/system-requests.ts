@@ -3,7 +3,7 @@
  * to a remote page.
  */
 import { clipboard, shell } from 'electron';
-import type { ExportForm, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
+import type { ExportFormat, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
@@ -36,7 +36,7 @@ export interface SystemHandlerOptions {
   readonly takeUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
-  readonly askWhere: (title: string, form: ExportForm) => Promise<string | null>;
+  readonly askWhere: (title: string, form: ExportFormat) => Promise<string | null>;
   /** Shows the save dialog for this file name; null if the user cancels. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
   /** Drags this file out of the window. */

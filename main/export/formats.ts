@@ -1,5 +1,5 @@
 /** The export formats. */
-import type { ExportForm } from '../../shared/ipc/contract.ts';
+import type { ExportFormat } from '../../shared/ipc/contract.ts';
 import { jsonExportOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
 import type { ExportSource } from '../peer/view/export-source.ts';
@@ -11,7 +11,7 @@ interface ExportFormatWriter {
   readonly write: (source: ExportSource) => AsyncIterable<string | Uint8Array>;
 }
 
-export const EXPORT_FORMATS: Readonly<Record<ExportForm, ExportFormatWriter>> = {
+export const EXPORT_FORMATS: Readonly<Record<ExportFormat, ExportFormatWriter>> = {
   page: { ending: 'html', write: webPageOf },
   text: { ending: 'txt', write: plainTextOf },
   json: { ending: 'json', write: jsonExportOf },

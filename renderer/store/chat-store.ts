@@ -78,7 +78,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
       void requests.getFile({ message }).then((file) => {
         if (file !== null) apply({ kind: 'file-changed', payload: file });
       }),
-    ...createReferences({ ...requests, bridge }, store, apply, draft.saveAim),
+    ...createReferences({ ...requests, bridge }, store, apply, draft.saveDraftTarget),
     scheduleDraftSave: draft.save,
     showRange: loader.showRange,
     retry: feed.refresh,
@@ -110,8 +110,8 @@ function createActions(
   apply: (event: ChatEvent) => void,
 ) {
   return {
-    noteCompared: async (args) => {
-      const compared = await requests.noteCompared(args);
+    confirmSafetyNumber: async (args) => {
+      const compared = await requests.confirmSafetyNumber(args);
       if (compared !== null) apply({ kind: 'fields-set', compared });
       return compared;
     },
@@ -294,13 +294,13 @@ function createReferences(
   }: { readonly bridge: LockstepBridge } & Pick<IpcRequests, 'deleteMessage'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-  saveAim: (draftTarget: DraftTarget | null) => void,
+  saveDraftTarget: (draftTarget: DraftTarget | null) => void,
 ): Pick<ChatActions, 'setComposerTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
   const wanted = new Set<MessageId>();
 
   function setComposerTarget(draftTarget: DraftTarget | null): void {
     apply({ kind: 'fields-set', draftTarget });
-    saveAim(draftTarget);
+    saveDraftTarget(draftTarget);
   }
 
   /** Batches all messages that one render needs into one request. */

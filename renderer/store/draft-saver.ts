@@ -13,12 +13,12 @@ const DRAFT_SAVE_MS = 400;
 
 interface DraftSaver {
   readonly save: (text: string) => void;
-  readonly saveAim: (draftTarget: DraftTarget | null) => void;
+  readonly saveDraftTarget: (draftTarget: DraftTarget | null) => void;
   readonly close: () => void;
 }
 
 export function createDraftSaver(
-  requests: Pick<IpcRequests, 'saveAim' | 'saveDraft'>,
+  requests: Pick<IpcRequests, 'saveDraftTarget' | 'saveDraft'>,
   store: StoreApi<ChatState>,
 ): DraftSaver {
   /** Pending saves, by the field that they write. */
@@ -54,12 +54,12 @@ export function createDraftSaver(
         requests.saveDraft({ group, text, ...topicFilterOf(conversation) }),
       );
     },
-    saveAim: (draftTarget) => {
+    saveDraftTarget: (draftTarget) => {
       const { app, conversation } = store.getState();
       const group = app.selected;
       if (group === null) return;
       keep('draftTarget', draftTarget === null, () =>
-        requests.saveAim({ group, aim: draftTarget, ...topicFilterOf(conversation) }),
+        requests.saveDraftTarget({ group, draftTarget, ...topicFilterOf(conversation) }),
       );
     },
     close: () => {

@@ -330,7 +330,7 @@ function applySnapshot(
     dialog,
     searching,
     highlightedQuery,
-    draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.aim,
+    draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
   };
   const shown = { phase, status, conversation, presence, compared, attention, unsent };
   const { deliveries = [] } = snapshot;

@@ -25,7 +25,7 @@ import {
 import type { RelayProbe } from '../../shared/mailbox/status.ts';
 import type {
   FileState,
-  GroupFingerprint,
+  SafetyNumber,
   InviteView,
   MessageId,
   PeerError,
@@ -33,7 +33,7 @@ import type {
 import { ok } from '../../shared/result.ts';
 import type { Result } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import { appView, groupCode, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
+import { appView, safetyNumber, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
 
 /** The fake's canned responses, each with a default. */
 export interface FakeAnswers {
@@ -54,7 +54,7 @@ export interface FakeAnswers {
   invite: Result<InvitePreview, FormError>;
   /** The open invites. */
   invites: readonly InviteView[];
-  code: GroupFingerprint;
+  code: SafetyNumber;
   findings: readonly Finding[];
   probes: readonly RelayProbe[];
   /** The answer to `chooseRelays`. */
@@ -108,7 +108,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       known: null,
     }),
     invites: [inviteView()],
-    code: groupCode(),
+    code: safetyNumber(),
     refusal: null,
     ...given,
   };
@@ -167,8 +167,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
         address: '192.168.1.11:6001',
         until: Date.now() + 600_000,
       }),
-    getGroupCode: () => answers.code,
-    noteCompared: () => [keyOf(1), keyOf(2)],
+    getSafetyNumber: () => answers.code,
+    confirmSafetyNumber: () => [keyOf(1), keyOf(2)],
     runDiagnostics: () => answers.findings,
     probeRelays: () => answers.probes,
     chooseRelays: () => answers.relayChoice,

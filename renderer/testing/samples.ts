@@ -13,7 +13,7 @@ import type {
   StartView,
 } from '../../shared/ipc/contract.ts';
 import type {
-  GroupFingerprint,
+  SafetyNumber,
   InviteView,
   MemberView,
   PeerStatus,
@@ -176,7 +176,7 @@ export function inviteView(part: Partial<InviteView> = {}): InviteView {
   };
 }
 
-export function groupCode(): GroupFingerprint {
+export function safetyNumber(): SafetyNumber {
   return {
     digits: ['40517', '22893', '90116', '73350', '18264', '55071'],
     words: ['basket', 'river', 'hobby', 'lens', 'orbit', 'maple', 'cross', 'tunnel', 'lake'],
@@ -246,7 +246,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     compared: [],
     presence: { writing: [], readTo: {}, lastSeen: {}, seenBy: [] },
     draft: '',
-    aim: null,
+    draftTarget: null,
     unread: null,
     notice: null,
     ...part,

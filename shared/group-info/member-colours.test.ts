@@ -6,9 +6,9 @@ import { memberColoursOf } from './member-colours.ts';
 const final = (id: number, seq: number) => [keyOf(id), { seq, voucher: null }] as const;
 const pending = (id: number) => [keyOf(id), { seq: null, voucher: messageOf(id, 1) }] as const;
 const coloursOf = (
-  entrants: (ReturnType<typeof final> | ReturnType<typeof pending>)[],
+  admittedDevices: (ReturnType<typeof final> | ReturnType<typeof pending>)[],
   personOf = (key: string) => key,
-) => memberColoursOf({ entrants: new Map(entrants), personOf });
+) => memberColoursOf({ admittedDevices: new Map(admittedDevices), personOf });
 
 test('the first twelve members have twelve colours, which later members do not change', () => {
   const all = Array.from({ length: 30 }, (_, i) => final(100 - i, 1 + 3 * i));

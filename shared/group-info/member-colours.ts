@@ -5,9 +5,9 @@ import { MEMBER_COLOURS } from './limits.ts';
 
 /** Pending admissions come last, by their ids: they reach the peers in different orders. */
 export function memberColoursOf(
-  roster: Pick<Roster, 'entrants' | 'personOf'>,
+  roster: Pick<Roster, 'admittedDevices' | 'personOf'>,
 ): ReadonlyMap<PersonKey, number> {
-  const inOrder = [...roster.entrants].toSorted(
+  const inOrder = [...roster.admittedDevices].toSorted(
     ([, a], [, b]) =>
       (a.seq ?? Number.MAX_SAFE_INTEGER) - (b.seq ?? Number.MAX_SAFE_INTEGER) ||
       ((a.voucher?.id ?? '') < (b.voucher?.id ?? '') ? -1 : 1),

@@ -458,7 +458,7 @@ export interface GroupSnapshot {
   readonly saved?: readonly MessageId[];
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
-  readonly aim: DraftTarget | null;
+  readonly draftTarget: DraftTarget | null;
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
   /** A warning that arrived while another group was selected; it is delivered once. */
@@ -466,7 +466,7 @@ export interface GroupSnapshot {
 }
 
 /** Export formats: a self-contained web page, plain text, or verifiable JSON. */
-export type ExportForm = 'page' | 'text' | 'json';
+export type ExportFormat = 'page' | 'text' | 'json';
 
 /** Notification level: none, mentions and replies only, or all messages. */
 export type NotificationLevel = 'off' | 'calls' | 'all';

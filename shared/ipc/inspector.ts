@@ -56,7 +56,7 @@ export interface InspectorView {
   readonly message: MessageId | null;
 }
 
-/** What the preload exposes as `window.lockstepSight`. */
+/** What the preload exposes as `window.lockstepInspector`. */
 export interface InspectorBridge {
   readonly look: () => Promise<InspectorView>;
   readonly act: (act: LabAction) => Promise<void>;

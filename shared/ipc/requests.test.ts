@@ -43,7 +43,7 @@ test.each<[RequestName, object]>([
   ['sendMessage', { text: 'x'.repeat(TEXT_LENGTH_MAX), re: message }],
   ['findMessages', { messages: Array.from({ length: 100 }, () => message) }],
   ['loadRows', { from: 999_901, limit: 500 }],
-  ['saveAim', { aim: { kind: 'edit', message, text: 'hi', typed: 'hi!' } }],
+  ['saveDraftTarget', { draftTarget: { kind: 'edit', message, text: 'hi', typed: 'hi!' } }],
 ])('%s accepts %o', (name, part) => {
   expect(checkArgs(name, { ...validArgs(name), ...part }).ok).toBe(true);
 });
@@ -57,13 +57,13 @@ test.each<[RequestName, object]>([
   ['startGroup', { name: 'x'.repeat(LINE_LENGTH_MAX + 1) }],
   ['makeInvite', { uses: 65_536 }],
   ['removeMember', { who: 'AB'.repeat(32) }],
-  ['noteCompared', { digits: Array.from({ length: 7 }, () => '12345') }],
+  ['confirmSafetyNumber', { digits: Array.from({ length: 7 }, () => '12345') }],
   // A UUID of a version that message ids do not use.
   ['deleteMessage', { message: '01890a5d-ac96-474b-bcce-b302099a8057' }],
   ['findMessages', { messages: Array.from({ length: 101 }, () => message) }],
   ['loadRows', { limit: 501 }],
   ['search', { limit: 201 }],
-  ['saveAim', { aim: { kind: 'edit', message } }],
+  ['saveDraftTarget', { draftTarget: { kind: 'edit', message } }],
   ['saveSettings', { theme: 'pink' }],
   ['saveSettings', { textSize: 1000 }],
 ])('%s refuses %o, and names the field', (name, part) => {

@@ -12,7 +12,7 @@ import { PICTURE_BYTES_MAX } from '../group-info/limits.ts';
 import type { RelayProbe } from '../mailbox/status.ts';
 import {
   type FileState,
-  type GroupFingerprint,
+  type SafetyNumber,
   INVITE_USES_MAX,
   type InviteView,
   type JoinCode,
@@ -43,7 +43,7 @@ import { draftFile, type StoredDraftFile } from './draft-files.ts';
 import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, SAVED_MAX } from './overview.ts';
 import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 import {
-  aim,
+  draftTarget,
   announced,
   bytes,
   fileMetadataFields,
@@ -331,12 +331,12 @@ export const USER_COMMAND_REQUESTS = {
   /** All members' valid invites, oldest first; null while the group is not open. */
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
-  getGroupCode: inGroup({}, orNull<GroupFingerprint>),
+  getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
   /**
    * Records that these digits matched on another member's screen, which marks all current members as verified. Returns
    * their keys; null if the safety number has changed meanwhile.
    */
-  noteCompared: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
+  confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
   /** The newest final lists that are not closed, the newest first. */
@@ -409,7 +409,10 @@ export const COMPOSER_REQUESTS = {
   deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
   /** Each topic has its own draft, and so has the all-topics view. */
   saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
-  saveAim: inGroup({ aim: v.nullable(aim), topic: v.optional(topic) }, done),
+  saveDraftTarget: inGroup(
+    { draftTarget: v.nullable(draftTarget), topic: v.optional(topic) },
+    done,
+  ),
   /** Prepends the caption of unsent files to a draft that is no longer on screen. */
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
 };

@@ -80,7 +80,7 @@ export const linkPreview = v.strictObject({
   picture: bytes(THUMBNAIL_BYTES_MAX),
 });
 
-export const aim = v.variant('kind', [
+export const draftTarget = v.variant('kind', [
   v.strictObject({ kind: v.literal('reply'), message }),
   v.strictObject({ kind: v.literal('edit'), message, text, typed: text }),
 ]);

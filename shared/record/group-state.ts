@@ -12,7 +12,7 @@ import type { Roster } from './roster.ts';
 
 type Persons = Pick<
   Roster,
-  'entrants' | 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'
+  'admittedDevices' | 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'
 >;
 
 /** A name set by a control record. */
@@ -117,7 +117,7 @@ export class GroupProfile {
 
   /** The sort key among members with the same name. A learner may have neither vote nor name record, so its admission counts. */
   seniorityOf(person: PersonKey): Pick<MemberEntry, 'admittedAt' | 'since'> {
-    const { seq = null, voucher = null } = this.#persons()?.entrants.get(person) ?? {};
+    const { seq = null, voucher = null } = this.#persons()?.admittedDevices.get(person) ?? {};
     const since = this.sinceOf(person) ?? seq;
     if (since !== null) return { since };
     return voucher === null ? {} : { admittedAt: voucher.sentAt };

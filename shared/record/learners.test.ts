@@ -13,7 +13,7 @@ function directory(isSigned = true): LearnerDirectory {
   const isMember = (key: string): boolean => key !== keyOf(OUTSIDER);
   const rights = {
     admins: new Set([keyOf(ADMIN)]),
-    entrants: new Map([[keyOf(MIA), { admission: null, seq: 2, voucher: admission }]]),
+    admittedDevices: new Map([[keyOf(MIA), { admission: null, seq: 2, voucher: admission }]]),
     isFinalAdmin: (key: string) => key === keyOf(ADMIN),
     isFinalMember: isMember,
     isMember,

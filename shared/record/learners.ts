@@ -7,7 +7,10 @@ import { type Payload, verifiedPayloadOf } from './payload.ts';
 import { BROWSERS, LEARNER } from './record.ts';
 import type { Roster } from './roster.ts';
 
-type Rights = Pick<Roster, 'admins' | 'entrants' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'>;
+type Rights = Pick<
+  Roster,
+  'admins' | 'admittedDevices' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'
+>;
 
 /** A statement with the fields of its record that decide whether it counts. */
 type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
@@ -123,6 +126,6 @@ export class LearnerDirectory {
 
 function counts({ after, author, member }: Signed, rights: Rights, isRecorded: boolean): boolean {
   if (author === member.key) return true;
-  const voucher = rights.entrants.get(member.key)?.voucher;
+  const voucher = rights.admittedDevices.get(member.key)?.voucher;
   return !isRecorded && voucher?.author === author && voucher.id === after;
 }

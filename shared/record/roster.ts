@@ -13,10 +13,10 @@ import {
   type AdmissionProblem,
   type AdmittedMember,
   type AreSigned,
-  Belonging,
+  RosterState,
   type InviteState,
   PENDING_SEQ,
-} from './belonging.ts';
+} from './roster-state.ts';
 import type { Decisions, DeviceSpan } from './decisions.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
 import { payloadOf } from './payload.ts';
@@ -34,7 +34,7 @@ import {
   RETIREMENT,
 } from './record.ts';
 
-export type { AdmissionProblem } from './belonging.ts';
+export type { AdmissionProblem } from './roster-state.ts';
 export type { Decisions } from './decisions.ts';
 export { type Verify, verifyAdmission } from './membership.ts';
 
@@ -48,7 +48,7 @@ export interface RosterChecks {
 /** The members of one group. */
 export class Roster {
   readonly #checks: RosterChecks;
-  readonly #final: Belonging;
+  readonly #final: RosterState;
   /** Pending membership records, in arrival order. */
   readonly #pending = new Map<MessageId, Message>();
   /**
@@ -57,7 +57,7 @@ export class Roster {
    */
   readonly #checked = new WeakMap<Message, boolean>();
   /** The state with the pending records applied in arrival order; computed lazily. */
-  #withPending: Belonging | null = null;
+  #withPending: RosterState | null = null;
   readonly #forks: ForkHistory;
   /** The seqs of admin-only records whose author was an admin, ascending. */
   readonly #byAdmins: Seq[] = [];
@@ -72,7 +72,7 @@ export class Roster {
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `branches`: the group's forks, in log order. `isChat`: see {@link Belonging.isChat}. */
+  /** `branches`: the group's forks, in log order. `isChat`: see {@link RosterState.isChat}. */
   constructor(
     founder: PeerKey,
     checks: RosterChecks,
@@ -82,8 +82,10 @@ export class Roster {
     this.#checks = checks;
     this.#forks = new ForkHistory(branches);
     this.#members.set(founder, [1, Infinity]);
-    this.#final = new Belonging({
-      entrants: new Map([[founder, { person: founder, admission: null, seq: 1, voucher: null }]]),
+    this.#final = new RosterState({
+      admittedDevices: new Map([
+        [founder, { person: founder, admission: null, seq: 1, voucher: null }],
+      ]),
       linked: new Map(),
       ranks: Admins.of(founder, this.#forks),
       removed: new Map(),
@@ -111,7 +113,7 @@ export class Roster {
     if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
       return;
     const { who } = payload;
-    const entrant = this.#final.entrants.get(who);
+    const entrant = this.#final.admittedDevices.get(who);
     const decisive = payload.kind === 'admission' ? entrant?.voucher : this.#final.removed.get(who);
     if (entrant === undefined || decisive?.id !== id) return;
     const { person } = entrant;
@@ -183,8 +185,8 @@ export class Roster {
 
   readonly #areSigned: AreSigned = (admission) => verifyAdmission(admission, this.#checks.verify);
 
-  #applyTo(belonging: Belonging, message: Message, seq: Seq | null): void {
-    belonging.apply(message, seq, (admission) => {
+  #applyTo(state: RosterState, message: Message, seq: Seq | null): void {
+    state.apply(message, seq, (admission) => {
       const areSigned = this.#checked.get(message) ?? this.#areSigned(admission);
       this.#checked.set(message, areSigned);
       return areSigned;
@@ -200,10 +202,10 @@ export class Roster {
     );
   }
 
-  get #current(): Belonging {
+  get #current(): RosterState {
     if (this.#pending.size === 0) return this.#final;
     if (this.#withPending !== null) return this.#withPending;
-    const expected = new Belonging(this.#final);
+    const expected = new RosterState(this.#final);
     for (const message of this.#pending.values()) this.#applyTo(expected, message, null);
     this.#withPending = expected;
     return expected;
@@ -249,7 +251,7 @@ export class Roster {
     const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
     );
-    const state = before.length === 0 ? this.#final : new Belonging(this.#final);
+    const state = before.length === 0 ? this.#final : new RosterState(this.#final);
     for (const voucher of before) this.#applyTo(state, voucher, null);
     if (!excludes(state, message)) return false;
     if (!this.#checks.isProven(message)) return false;
@@ -312,8 +314,8 @@ export class Roster {
   }
 
   /** Every member ever admitted, including provisionally. */
-  get entrants(): ReadonlyMap<PeerKey, AdmittedMember> {
-    return this.#current.entrants;
+  get admittedDevices(): ReadonlyMap<PeerKey, AdmittedMember> {
+    return this.#current.admittedDevices;
   }
 
   /** Null unless the group is a direct chat. */
@@ -369,7 +371,7 @@ export class Roster {
   #linksTo(device: PeerKey): readonly Message[] {
     const chain = this.admissionChainOf(device) ?? [];
     const links = chain.slice(chain.findLastIndex(({ invite }) => invite.device === undefined) + 1);
-    return links.flatMap(({ who }) => this.entrants.get(who)?.voucher ?? []);
+    return links.flatMap(({ who }) => this.admittedDevices.get(who)?.voucher ?? []);
   }
 
   /**
@@ -380,7 +382,7 @@ export class Roster {
     if (this.personOf(device) === device) return [];
     const needed = new Set([device]);
     const found: Message[] = [];
-    for (const [key, { admission, voucher }] of [...this.entrants].toReversed()) {
+    for (const [key, { admission, voucher }] of [...this.admittedDevices].toReversed()) {
       if (!needed.has(key) || admission === null || voucher === null || found.length === limit)
         continue;
       found.unshift(voucher);
@@ -391,7 +393,7 @@ export class Roster {
 
   /** The peers admitted with this invite, with their signatures. */
   admissionsWith(invite: InviteKey): readonly Pick<Admission, 'who' | 'signature'>[] {
-    return [...this.#current.entrants.values()].flatMap(({ admission }) =>
+    return [...this.#current.admittedDevices.values()].flatMap(({ admission }) =>
       admission?.invite.key === invite ? [admission] : [],
     );
   }
@@ -425,7 +427,7 @@ export class Roster {
   admissionChainOf(who: PeerKey): readonly Admission[] | null {
     const chain: Admission[] = [];
     for (let at = who; ;) {
-      const entrant = this.#current.entrants.get(at);
+      const entrant = this.#current.admittedDevices.get(at);
       if (entrant === undefined) return null;
       if (entrant.admission === null) return chain.toReversed();
       chain.push(entrant.admission);
@@ -434,7 +436,7 @@ export class Roster {
   }
 }
 
-function excludes(state: Belonging, { author, body }: Message): boolean {
+function excludes(state: RosterState, { author, body }: Message): boolean {
   const payload = state.isMember(author) ? payloadOf(body) : null;
   if (payload?.kind === 'retirement') return state.mayRetire(author, payload.who, PENDING_SEQ);
   return payload?.kind === 'removal' && state.mayRemove(author, payload.who, PENDING_SEQ);

@@ -6,7 +6,7 @@ import { type Clocks, writtenAt } from './written-at.ts';
 const LATE_MS = 15 * 60_000;
 
 /** What a peer knows about the arrival of the messages that have just become final. */
-export interface Arrivals {
+export interface ArrivalContext {
   readonly self: PeerKey;
   /** Messages up to this seq were written before this user joined: they are history, not late. */
   readonly joined: Seq;
@@ -29,7 +29,7 @@ export function lateArrival(message: Written, clocks: Clocks): number | undefine
 export function finalArrival(
   entry: Written & { readonly id: MessageId; readonly seq: Seq },
   clocks: Clocks,
-  arrivals: Arrivals | undefined,
+  arrivals: ArrivalContext | undefined,
 ): number | undefined {
   if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
   if (arrivals.waited.has(entry.id)) return arrivals.waited.get(entry.id);

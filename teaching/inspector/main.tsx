@@ -14,8 +14,8 @@ import type { InspectorBridge } from '../../shared/ipc/inspector.ts';
 import { InspectorApp } from './app.tsx';
 import { InspectorSession } from './live.ts';
 
-const { lockstepSight } = window as { readonly lockstepSight?: InspectorBridge };
-const bridge = must(lockstepSight, 'the bridge to the main process');
+const { lockstepInspector } = window as { readonly lockstepInspector?: InspectorBridge };
+const bridge = must(lockstepInspector, 'the bridge to the main process');
 const view = await bridge.look();
 setTeachingLanguage(view.language);
 const live = new InspectorSession(view.kind === 'recording');

@@ -105,7 +105,7 @@ const preferred = {
   seed: '1:10.0.0.1:6001',
   digits: ['12345'],
   messages: [MESSAGE],
-  aim: { kind: 'reply', message: MESSAGE },
+  draftTarget: { kind: 'reply', message: MESSAGE },
   typed: 'from:ann hi',
   url: 'https://example.org/',
 };

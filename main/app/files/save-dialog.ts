@@ -3,7 +3,7 @@ import type { BrowserWindow, SaveDialogOptions } from 'electron';
 import { app, dialog } from 'electron';
 import { join } from 'node:path';
 import { portableFileName } from '../../../shared/files/names.ts';
-import type { ExportForm } from '../../../shared/ipc/contract.ts';
+import type { ExportFormat } from '../../../shared/ipc/contract.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
@@ -30,7 +30,7 @@ export function askSavePath(window: BrowserWindow, name: string): Promise<string
 export function askExportPath(
   window: BrowserWindow,
   title: string,
-  form: ExportForm,
+  form: ExportFormat,
 ): Promise<string | null> {
   const { ending } = EXPORT_FORMATS[form];
   return askPath(window, {

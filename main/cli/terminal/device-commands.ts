@@ -47,7 +47,7 @@ async function retire(peer: Peer, argument: string): Promise<Lines> {
   const [device] = found;
   if (device === undefined || found.length > 1)
     return usageError('/retire takes the id of one device; /devices lists yours');
-  const { devices, invites } = peer.devices.cameFrom(device.key);
+  const { devices, invites } = peer.devices.descendantsOfDevice(device.key);
   const retired = await peer.devices.retire({ device: device.key, isLost: lost !== undefined });
   if (!retired.ok) return [errorLine(retired.error)];
   const lines = [

@@ -31,7 +31,7 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
   },
   '/invites': listInvites,
   '/compare': (peer) => {
-    const { digits, words } = peer.membership.groupCode();
+    const { digits, words } = peer.membership.safetyNumber();
     const safetyNumber = `${digits.join(' ')}, or: ${words.join(' ')}`;
     return [`-- the same on every screen, if nobody is in between: ${safetyNumber}`];
   },

@@ -283,7 +283,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     presence,
     status,
   });
-  const readsOn = options.readsOn === true;
+  const staysReadable = options.staysReadable === true;
   const shutdown = new Shutdown({
     mailbox,
     core,
@@ -294,7 +294,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     metadata,
     network,
     outbox,
-    readsOn,
+    staysReadable,
     status,
     store,
   });

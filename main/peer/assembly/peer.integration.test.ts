@@ -297,7 +297,7 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   await opened.value.leave('for-good');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
-  const inApp = await openPeer({ ...optionsOn({ folder }), readsOn: true }, () => undefined);
+  const inApp = await openPeer({ ...optionsOn({ folder }), staysReadable: true }, () => undefined);
   expect(inApp.ok).toBe(true);
   if (inApp.ok) await inApp.value.close();
 });
@@ -311,7 +311,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
     hears = resolve;
   });
   const folder = temporaryFolder();
-  const options = { ...optionsOn({ folder }), id: 2, readsOn: true };
+  const options = { ...optionsOn({ folder }), id: 2, staysReadable: true };
   const eve = await openPeer({ ...options, invite }, (event) => {
     if (event.kind !== 'status') return;
     const self = event.status.members.find(({ key }) => key === event.status.key);

@@ -40,8 +40,8 @@ export interface ShutdownDeps {
   readonly outbox: Outbox;
   readonly status: StatusReporter;
   readonly store: LogStore;
-  /** See `PeerOptions.readsOn`. */
-  readonly readsOn: boolean;
+  /** See `PeerOptions.staysReadable`. */
+  readonly staysReadable: boolean;
 }
 
 export class Shutdown {
@@ -79,8 +79,8 @@ export class Shutdown {
 
   /** An admin has removed this peer. Its data stay readable. */
   removed(): void {
-    const { group, lifecycle, readsOn, status } = this.#deps;
-    if (readsOn) {
+    const { group, lifecycle, staysReadable, status } = this.#deps;
+    if (staysReadable) {
       this.#becomeReadOnly();
       return;
     }

@@ -101,7 +101,8 @@ export class Startup {
     // Before listening: admission control needs the roster.
     const first = durable === null ? undefined : await dispatcher.replay(durable);
     if (lifecycle.isOver) return ok(null);
-    if (members.departed.has(group.self) && options.readsOn !== true) return err(hasLeftForGood);
+    if (members.departed.has(group.self) && options.staysReadable !== true)
+      return err(hasLeftForGood);
     const listening = await network.listen();
     if (!listening.ok) return listening;
     await metadata.update({ port: must(network.listening, 'it listens').port });

@@ -49,7 +49,7 @@ export class InfoDirectory {
 
   #currentPeople(): ReadonlySet<PersonKey> {
     const { group, members } = this.#deps;
-    const devices = [...(group.roster?.entrants.keys() ?? [])];
+    const devices = [...(group.roster?.admittedDevices.keys() ?? [])];
     const current = devices.filter(
       (key) => group.roster?.isMember(key) && !members.departed.has(key),
     );
@@ -73,7 +73,7 @@ export class InfoDirectory {
     const { roster } = this.#deps.group;
     if (roster === undefined) return member;
     const who = roster.personOf(member.key);
-    if (this.#colours?.has(who) !== true && roster.entrants.has(member.key))
+    if (this.#colours?.has(who) !== true && roster.admittedDevices.has(member.key))
       this.#colours = memberColoursOf(roster);
     const colour = this.#colours?.get(who);
     const picture = this.#pictured.has(who) ? this.info.pictureOf(who) : null;

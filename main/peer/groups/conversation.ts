@@ -29,7 +29,7 @@ import {
   type PendingMessageRow,
   rowAfter,
 } from '../../../shared/view/changes.ts';
-import { type Arrivals, lateArrival } from '../../../shared/view/late-arrival.ts';
+import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
@@ -289,7 +289,7 @@ export class Conversation {
     return isDetached === true ? sentAt <= activeAt : id <= (readPending[author] ?? '');
   }
 
-  get #arrivals(): Arrivals {
+  get #arrivals(): ArrivalContext {
     const waited = [...this.#settling.keys()].map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );

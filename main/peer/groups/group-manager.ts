@@ -111,7 +111,7 @@ export class GroupManager {
   }
 
   /** The groups with valid invites that no other peer could admit if this app quit. */
-  get onlyDoors(): readonly OpenGroup[] {
+  get groupsWithoutOtherAdmitter(): readonly OpenGroup[] {
     return this.list().filter(({ isOnlyAdmitter }) => isOnlyAdmitter);
   }
 

@@ -46,7 +46,7 @@ import { formErrorFor } from './window/form-errors.ts';
 import type { Prefill } from './window/onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
-  readonly openNode: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
   /** The early messages for the group of this invite. */
@@ -256,12 +256,12 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
-    const { earlyFor, store, log, openNode, presence } = this.#options;
+    const { earlyFor, store, log, openPeerHandle, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onPeerEvent(attempt, { kind: 'file', ...file });
     const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
-    const opened = await openNode(
+    const opened = await openPeerHandle(
       {
         data,
         ...identity,
@@ -275,7 +275,7 @@ export class GroupOpener {
         onFinal,
         onHolders,
         presence,
-        readsOn: true,
+        staysReadable: true,
         ...(invite !== null && { early: earlyFor(invite) }),
         ...(goOn && { goOn }),
         ...(attempt.opening.isChat === true && { isChat: true }),

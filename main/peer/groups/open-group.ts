@@ -72,7 +72,7 @@ import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
 import { StatusPollThrottle } from './window/status-throttle.ts';
 
 export interface OpenGroupOptions {
-  readonly openNode: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
   readonly store: SettingsStore;
   readonly log: Logger;
@@ -242,7 +242,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
-  view(): Omit<GroupSnapshot, 'aim' | 'draft' | 'notice'> {
+  view(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#conversation : null;
     const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
@@ -364,7 +364,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   #createOpener(): GroupOpener {
-    const { notifier, changed, store, log, openNode, refused, site, emit } = this.#options;
+    const { notifier, changed, store, log, openPeerHandle, refused, site, emit } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
       readHere: () => this.#record()?.readTo ?? 0,
@@ -385,7 +385,7 @@ export class OpenGroup implements GroupAnswers {
           conversation,
           group,
           site,
-          noteCompared: (compared) => store.note(this.ref, { compared }),
+          confirmSafetyNumber: (compared) => store.note(this.ref, { compared }),
         });
         return { conversation, commands };
       },
@@ -414,7 +414,7 @@ export class OpenGroup implements GroupAnswers {
         },
       };
     };
-    return new GroupOpener(this.ref, { store, log, earlyFor, openNode, presence }, listener);
+    return new GroupOpener(this.ref, { store, log, earlyFor, openPeerHandle, presence }, listener);
   }
 
   #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {

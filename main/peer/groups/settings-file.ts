@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { Settings } from '../../../shared/ipc/contract.ts';
-import { aim } from '../../../shared/ipc/schemas.ts';
+import { draftTarget } from '../../../shared/ipc/schemas.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Logger } from '../logger.ts';
 import { readStateFile, setAsidePaths, type StateFile } from '../state-file.ts';
@@ -144,7 +144,7 @@ function salvage(json: unknown, copy: SettingsContent): SettingsContent {
     settings: v.parse(v.fallback(settings, copy.settings), found['settings']),
     hasTopicDrafts: found['hasTopicDrafts'] === true,
     drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
-    aims: Object.fromEntries(itemsIn(found['aims'], aim)),
+    aims: Object.fromEntries(itemsIn(found['aims'], draftTarget)),
     early: Object.fromEntries(itemsIn(found['early'], earlySchema)),
     place: v.parse(v.fallback(place, copy.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),

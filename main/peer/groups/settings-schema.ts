@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
 import {
-  aim,
+  draftTarget,
   announced,
   friends,
   group,
@@ -156,7 +156,7 @@ export const settingsContentSchema = v.object({
   /** Unsent text, by `draftKey`. */
   drafts: v.record(v.string(), v.string()),
   /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
-  aims: v.record(v.string(), aim),
+  aims: v.record(v.string(), draftTarget),
   /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
   early: v.optional(v.record(v.string(), earlySchema), {}),
   place: v.nullable(

@@ -59,8 +59,8 @@ test('saved state survives a restart, with the most recently opened group first'
   const settings = { ...groups.settings(), theme: 'dark', startAtLogin: true } as const;
   groups.saveSettings(settings);
   groups.saveDraft('new', 'unfinished');
-  const aim = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
-  groups.saveAim('new', aim);
+  const draftTarget = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
+  groups.saveDraftTarget('new', draftTarget);
   groups.savePlace({ x: 1, y: 2, width: 800, height: 600, maximized: false });
   groups.flush();
 
@@ -68,7 +68,7 @@ test('saved state survives a restart, with the most recently opened group first'
   expect(again.groups().map((group) => group.ref)).toEqual(['new', 'old']);
   expect(again.settings()).toEqual(settings);
   expect(again.draft('new')).toBe('unfinished');
-  expect(again.aim('new')).toEqual(aim);
+  expect(again.draftTarget('new')).toEqual(draftTarget);
   expect(again.draft('old')).toBe('');
   expect(again.place()).toEqual({ x: 1, y: 2, width: 800, height: 600, maximized: false });
 });
@@ -128,7 +128,12 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
     groups.rememberGroup(record('a', 1));
     groups.saveDraft('a', 'some words, "place": 1');
     const message = '01890a5d-ac96-774b-bcce-b302099a8057';
-    groups.saveAim('a', { kind: 'edit', message, text: 'some words', typed: 'some words more' });
+    groups.saveDraftTarget('a', {
+      kind: 'edit',
+      message,
+      text: 'some words',
+      typed: 'some words more',
+    });
     groups.flush();
   });
 

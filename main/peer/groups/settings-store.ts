@@ -80,7 +80,7 @@ export class SettingsStore {
   }
 
   /** The message that a draft replies to or edits; null for a plain draft. */
-  aim(ref: GroupRef, topic?: TopicId): DraftTarget | null {
+  draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
     return this.#now.aims[draftKey(ref, topic)] ?? null;
   }
 
@@ -133,7 +133,7 @@ export class SettingsStore {
   forgetGroup(ref: GroupRef): void {
     for (const topic of this.draftTopics(ref)) {
       this.saveDraft(ref, '', topic);
-      this.saveAim(ref, null, topic);
+      this.saveDraftTarget(ref, null, topic);
     }
     if (this.group(ref) === null) return;
     const bookmarks = this.#now.bookmarks?.filter(({ group }) => group !== ref);
@@ -193,11 +193,11 @@ export class SettingsStore {
     this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
   }
 
-  saveAim(ref: GroupRef, aim: DraftTarget | null, topic?: TopicId): void {
-    if (isDeepEqual(aim, this.aim(ref, topic))) return;
+  saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
+    if (isDeepEqual(draftTarget, this.draftTarget(ref, topic))) return;
     const key = draftKey(ref, topic);
     const { [key]: _old, ...others } = this.#now.aims;
-    this.#change({ aims: aim === null ? others : { ...others, [key]: aim } });
+    this.#change({ aims: draftTarget === null ? others : { ...others, [key]: draftTarget } });
   }
 
   /** Writes synchronously. */

@@ -65,14 +65,16 @@ beforeEach(async () => {
   ports = [];
   leaving = Promise.resolve();
   opening = Promise.resolve();
-  suspendable = new SuspendablePeers(openNode);
-  const opened = await suspendable.openNode(options, (event) => story.push(`heard ${event.kind}`));
+  suspendable = new SuspendablePeers(openPeerHandle);
+  const opened = await suspendable.openPeerHandle(options, (event) =>
+    story.push(`heard ${event.kind}`),
+  );
   if (!opened.ok) throw new Error('the first node opens');
   peer = opened.value;
   expect(story.splice(0)).toEqual(['1 opens', 'heard ready']);
 });
 
-async function openNode(
+async function openPeerHandle(
   { port }: PeerOptions,
   tell: (event: PeerEvent) => void,
 ): Promise<Result<GroupPeer, PeerError>> {
@@ -216,9 +218,9 @@ test('a peer that was opened with a fork does not fork again after a sleep', asy
   const forks: unknown[] = [];
   const peers = new SuspendablePeers((given, tell) => {
     forks.push(given.goOn);
-    return openNode(given, tell);
+    return openPeerHandle(given, tell);
   });
-  await peers.openNode({ ...options, goOn: { kind: 'alone' } }, () => undefined);
+  await peers.openPeerHandle({ ...options, goOn: { kind: 'alone' } }, () => undefined);
   await peers.rest();
   await peers.wake();
   expect(forks).toEqual([{ kind: 'alone' }, undefined]);
@@ -252,7 +254,10 @@ test('a folder that can no longer be opened ends the group without retries', asy
 });
 
 test('all groups are left before the sleep, and each is back after it', async () => {
-  const other = await suspendable.openNode({ ...options, data: '/elsewhere' }, () => undefined);
+  const other = await suspendable.openPeerHandle(
+    { ...options, data: '/elsewhere' },
+    () => undefined,
+  );
   story.length = 0;
   await suspendable.rest();
   expect(story.toSorted()).toEqual(['1 has left', '2 has left']);

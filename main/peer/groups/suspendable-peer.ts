@@ -29,7 +29,7 @@ export class SuspendablePeers {
   }
 
   /** Opens a peer behind a suspendable handle. */
-  readonly openNode: PeerOpener<PeerHandle> = async (options, onEvent) => {
+  readonly openPeerHandle: PeerOpener<PeerHandle> = async (options, onEvent) => {
     let peer: SuspendablePeer | null = null;
     const emit = (event: PeerEvent): void => {
       if (peer === null || !peer.hides(event)) onEvent(event);

@@ -37,7 +37,7 @@ export interface UserCommandsOptions {
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
   /** Persists the members whose keys the user has verified. */
-  readonly noteCompared: (compared: readonly PeerKey[]) => void;
+  readonly confirmSafetyNumber: (compared: readonly PeerKey[]) => void;
 }
 
 export class UserCommands implements UserCommandAnswers {
@@ -87,16 +87,16 @@ export class UserCommands implements UserCommandAnswers {
     return this.#options.peer.last.membership.rejoinLink();
   }
 
-  getGroupCode(): Answer<'getGroupCode'> {
-    return this.#options.peer.last.membership.groupCode();
+  getSafetyNumber(): Answer<'getSafetyNumber'> {
+    return this.#options.peer.last.membership.safetyNumber();
   }
 
-  noteCompared({ digits }: GroupArgs<'noteCompared'>): Answer<'noteCompared'> {
-    const { peer, noteCompared } = this.#options;
-    if (peer.last.membership.groupCode().digits.join() !== digits.join()) return null;
+  confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
+    const { peer, confirmSafetyNumber } = this.#options;
+    if (peer.last.membership.safetyNumber().digits.join() !== digits.join()) return null;
     const members = personsOf(peer.status().members).filter(isAdmittedMember);
     const compared = members.map(({ key }) => key);
-    noteCompared(compared);
+    confirmSafetyNumber(compared);
     return compared;
   }
 

@@ -86,8 +86,8 @@ export class UserState implements GroupListener {
   async leave(group: OpenGroup): Promise<void> {
     const isChat = group.status?.direct !== undefined;
     const notes = [
-      this.devices.tellLeaving(group.ref),
-      ...(isChat ? [this.#direct.load().then((direct) => direct.tellLeaving(group))] : []),
+      this.devices.announceLeaving(group.ref),
+      ...(isChat ? [this.#direct.load().then((direct) => direct.announceLeaving(group))] : []),
     ];
     await withTimeout(Promise.all(notes), LEAVING_MS);
     if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);

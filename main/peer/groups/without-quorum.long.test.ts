@@ -121,13 +121,20 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
-  windowSession.composer.saveAim({ group, aim: edit(message, 'under the quincetree!') });
-  windowSession.composer.saveAim({
+  windowSession.composer.saveDraftTarget({
     group,
-    aim: edit(message, 'under the quincebush!'),
+    draftTarget: edit(message, 'under the quincetree!'),
+  });
+  windowSession.composer.saveDraftTarget({
+    group,
+    draftTarget: edit(message, 'under the quincebush!'),
     topic: trip,
   });
-  windowSession.composer.saveAim({ group, aim: edit(waiting, 'still not final'), topic: food });
+  windowSession.composer.saveDraftTarget({
+    group,
+    draftTarget: edit(waiting, 'still not final'),
+    topic: food,
+  });
   windowSession.composer.saveDraft({ group, text: 'a new message' });
   store.flush();
   expect(settings()).toMatch(SECRET);
@@ -137,9 +144,9 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   valueOf(await node.messages.deleteMessage({ message: waiting }));
   await until(() => expect(settings()).not.toContain('still not final'));
   // A draft left by a crash is removed before the renderer gets it.
-  store.saveAim(group, edit(message, 'under the quincetree!'));
+  store.saveDraftTarget(group, edit(message, 'under the quincetree!'));
   expect(await windowSession.getSnapshot({ group })).toMatchObject({
-    aim: null,
+    draftTarget: null,
     draft: 'a new message',
   });
 }, 60_000);

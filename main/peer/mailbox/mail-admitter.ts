@@ -163,7 +163,7 @@ export class MailAdmitter {
       this.#requests.delete(admission.who);
       if (verdict === 'refused') {
         // An earlier request of this peer may have admitted it.
-        if (group.roster?.entrants.has(admission.who) === true)
+        if (group.roster?.admittedDevices.has(admission.who) === true)
           this.#takeGreetings(keys.member, greetings);
         else onRefused(admission);
         continue;

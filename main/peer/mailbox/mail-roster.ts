@@ -90,7 +90,8 @@ export class MailRoster {
     return {
       replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),
       invitedAt: (key) =>
-        roster?.invites.get(roster.entrants.get(key)?.admission?.invite.key ?? '')?.madeAt ?? 0,
+        roster?.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
+        0,
       oldestInviteAt: Math.min(...open.map(({ madeAt }) => madeAt ?? 0)),
     };
   }
@@ -99,7 +100,7 @@ export class MailRoster {
   get unreachable(): readonly PeerKey[] {
     const { group, members } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
-    return [...(group.roster?.entrants.keys() ?? [])].filter(
+    return [...(group.roster?.admittedDevices.keys() ?? [])].filter(
       (key) =>
         !reachable.has(key) && group.roster?.isMember(key) === true && !members.departed.has(key),
     );

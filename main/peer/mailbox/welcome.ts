@@ -85,7 +85,9 @@ export async function ownDirectory(
 /** The joining peer lacks the revocation that has voided it, and would seal its letters for a non-member. */
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
-  return payload.kind === 'admission' && roster?.entrants.get(payload.who)?.voucher?.id !== id;
+  return (
+    payload.kind === 'admission' && roster?.admittedDevices.get(payload.who)?.voucher?.id !== id
+  );
 }
 
 interface Scope {

@@ -102,7 +102,7 @@ export interface PeerOptions {
    * Stay open read-only after a removal, and rejoin after a departure. Without it a removed peer closes, and a departed
    * one does not start.
    */
-  readonly readsOn?: boolean;
+  readonly staysReadable?: boolean;
   /**
    * This peer never asks for a vote, as befits a browser. If it founds or forks a group, it votes alone until the first
    * other peer can.

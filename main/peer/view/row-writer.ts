@@ -4,7 +4,7 @@ import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
-import { type Arrivals, finalArrival } from '../../../shared/view/late-arrival.ts';
+import { type ArrivalContext, finalArrival } from '../../../shared/view/late-arrival.ts';
 import { leaverIn, type Place, type Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
@@ -32,7 +32,7 @@ export interface CommitTiming {
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
-  readonly arrivals?: Arrivals | undefined;
+  readonly arrivals?: ArrivalContext | undefined;
 }
 
 interface Tables {

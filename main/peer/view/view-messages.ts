@@ -15,7 +15,7 @@ import type {
   TopicView,
 } from '../../../shared/model.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
-import type { Arrivals } from '../../../shared/view/late-arrival.ts';
+import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
 import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
 import type { Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
@@ -39,7 +39,7 @@ export interface LogChunk {
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
-  readonly arrivals?: Arrivals;
+  readonly arrivals?: ArrivalContext;
   /** Messages up to here are not new, so they don't count as skipped. */
   readonly readTo?: Seq;
 }

@@ -47,7 +47,7 @@ async function turnTo(topic: string | null, part: Partial<GroupSnapshot> = {}): 
 }
 
 test('text and reply target are saved per topic, and do not carry over', async () => {
-  show({ aim: { kind: 'reply', message: 'm1' } });
+  show({ draftTarget: { kind: 'reply', message: 'm1' } });
   await userEvent.type(await field(), 'Yes');
   await turnTo(TRIP, { draft: 'The tent' });
   expect(asked('saveDraft').at(-1)).toEqual({ group: 'here', text: 'Yes' });
@@ -56,7 +56,7 @@ test('text and reply target are saved per topic, and do not carry over', async (
   await turnTo(null, { draft: 'Yes' });
   expect(asked('saveDraft').at(-1)).toEqual({ group: 'here', text: 'The tent is', topic: TRIP });
   expect((await field()).value).toBe('Yes');
-  expect(asked('saveAim')).toEqual([]);
+  expect(asked('saveDraftTarget')).toEqual([]);
 });
 
 test('an attachment stays in its topic, which is marked, and is not sent from another', async () => {

@@ -1,7 +1,7 @@
 /** Exports the whole conversation as HTML, text or JSON. */
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
-import type { ExportForm, GroupCard } from '../../../shared/ipc/contract.ts';
+import type { ExportFormat, GroupCard } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
@@ -11,7 +11,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import './export-dialog.css';
 import '../../ui/toggle.css';
 
-const FORMS: readonly ExportForm[] = ['page', 'text', 'json'];
+const FORMS: readonly ExportFormat[] = ['page', 'text', 'json'];
 
 type State =
   | { readonly kind: 'asking' | 'writing' }
@@ -21,7 +21,7 @@ type State =
 export function ExportDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const { exportConversation, showExported } = useActions();
-  const [form, setForm] = useState<ExportForm>('page');
+  const [form, setForm] = useState<ExportFormat>('page');
   const [state, setState] = useState<State>({ kind: 'asking' });
   const mounted = useMounted();
   const isWriting = state.kind === 'writing';

@@ -157,7 +157,7 @@ test('a reply goes to the topic of its message', async () => {
   show({
     ...withTrip(),
     conversation: conversationOf(rows),
-    aim: { kind: 'reply', message: 'm1' },
+    draftTarget: { kind: 'reply', message: 'm1' },
   });
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Yes{Enter}');
   expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Yes', re: 'm1', topic: TRIP }]);

@@ -251,17 +251,20 @@ test('an unfinished reply or edit survives a restart', async () => {
   await userEvent.hover(line);
   await press('Reply', line);
   const reply = { kind: 'reply', message: 'm41' } as const;
-  await waitFor(() => expect(asked('saveAim')).toEqual([{ group: 'here', aim: reply }]));
+  await waitFor(() =>
+    expect(asked('saveDraftTarget')).toEqual([{ group: 'here', draftTarget: reply }]),
+  );
   const edit = { kind: 'edit', message: 'm42', text: 'I do', typed: 'I do n' } as const;
-  for (const aim of [reply, edit]) {
+  for (const draftTarget of [reply, edit]) {
     cleanup();
-    const kept = { conversation: conversationOf(rows), draft: 'We wa', aim };
+    const kept = { conversation: conversationOf(rows), draft: 'We wa', draftTarget };
     fake = createFakeBridge({ snapshot: snapshot(kept) });
     renderApp(fake);
     await lineOf('Who drives?');
-    await userEvent.type(composer(), aim === reply ? 'lk{Enter}' : 'ot{Enter}');
-    expect(asked('saveAim').at(-1)).toEqual({ group: 'here', aim: null });
-    if (aim === reply) expect(asked('sendMessage')).toMatchObject([{ text: 'We walk', re: 'm41' }]);
+    await userEvent.type(composer(), draftTarget === reply ? 'lk{Enter}' : 'ot{Enter}');
+    expect(asked('saveDraftTarget').at(-1)).toEqual({ group: 'here', draftTarget: null });
+    if (draftTarget === reply)
+      expect(asked('sendMessage')).toMatchObject([{ text: 'We walk', re: 'm41' }]);
     else expect(asked('editMessage')).toMatchObject([{ message: 'm42', text: 'I do not' }]);
   }
 });

@@ -1,6 +1,6 @@
 /** The group's safety number: if two screens show the same one, both have the same public keys for all members. */
 import { useEffect, useState } from 'react';
-import { isAdmittedMember, type GroupFingerprint } from '../../../shared/model.ts';
+import { isAdmittedMember, type SafetyNumber } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -8,8 +8,8 @@ import { Dialog } from '../../ui/dialog.tsx';
 import './safety-number-dialog.css';
 
 export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }) {
-  const { getGroupCode, noteCompared } = useActions();
-  const [safetyNumber, setSafetyNumber] = useState<GroupFingerprint | null>(null);
+  const { getSafetyNumber, confirmSafetyNumber } = useActions();
+  const [safetyNumber, setSafetyNumber] = useState<SafetyNumber | null>(null);
   const [result, setResult] = useState<'done' | 'changed' | null>(null);
   const members = useChat(({ status }) =>
     personsOf(status?.members ?? [])
@@ -17,7 +17,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
       .map(({ key }) => key)
       .join(),
   );
-  useEffect(() => void getGroupCode().then(setSafetyNumber), [getGroupCode, members]);
+  useEffect(() => void getSafetyNumber().then(setSafetyNumber), [getSafetyNumber, members]);
 
   if (safetyNumber === null) return null;
   return (
@@ -46,7 +46,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
               type="button"
               className="button button-primary"
               onClick={() =>
-                void noteCompared({ digits: safetyNumber.digits }).then((compared) =>
+                void confirmSafetyNumber({ digits: safetyNumber.digits }).then((compared) =>
                   setResult(compared === null ? 'changed' : 'done'),
                 )
               }

@@ -14,7 +14,7 @@ export function checkRoster(
   consents: ReadonlyMap<PeerKey, readonly PeerKey[]>,
 ): void {
   const listed = new Set<PeerKey>();
-  for (const [key, { admission, person }] of roster.entrants) {
+  for (const [key, { admission, person }] of roster.admittedDevices) {
     check(roster.personOf(person) === person, 'persons: two have merged');
     check(roster.hasPersonOf(person) || !roster.isMember(key), 'removal: a device has stayed');
     const isWilling = consents.get(key)?.includes(admission?.invite.maker ?? '') === true;

@@ -3,18 +3,18 @@ import type { SourceEdit } from '../mutants/mutant.ts';
 
 export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   'link-makes-a-person': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'invite.device === undefined ? who : this.personOf(invite.maker)',
     replace: 'who',
   },
   'person-is-the-maker': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'who : this.personOf(invite.maker)',
     replace: 'who : invite.maker',
   },
   'last-admission-counts': {
-    file: '../record/belonging.ts',
-    find: 'if (this.entrants.has(who)) return;',
+    file: '../record/roster-state.ts',
+    find: 'if (this.admittedDevices.has(who)) return;',
     replace: '',
   },
   'no-countersignature': {
@@ -28,57 +28,57 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'writeTerms(writer, { key: terms.key, until: terms.until, uses: terms.uses });',
   },
   'removal-spares-linked-devices': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'of [person, ...(this.linked.get(person) ?? [])]) this',
     replace: 'of [person]) this',
   },
   'removed-person-links': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: "if (!this.hasPersonOf(invite.maker)) return 'maker';",
     replace: 'if (!this.hasPersonOf(invite.maker)) return null;',
   },
   'anybody-retires': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq)',
     replace: 'true',
   },
   'only-admins-retire': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'this.personOf(by) === this.personOf(device) || this.mayRemove(by, device, seq)',
     replace: 'this.mayRemove(by, device, seq)',
   },
   'retired-device-acts': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'if (!this.isMember(message.author)) return;',
     replace: 'if (!this.hasPersonOf(message.author)) return;',
   },
   'retired-device-invites': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: ' || !this.isBacked(invite)) return',
     replace: ') return',
   },
   'retirement-ends-recovery': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: ' && !isRecordedRecovery(invite)',
     replace: '',
   },
   'unrecorded-recovery-outlives': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: "device === 'recovery' && mark !== null",
     replace: "device === 'recovery'",
   },
   'only-the-maker-revokes': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'this.personOf(invite.maker) === author',
     replace: 'invite.maker === by.author',
   },
   'rights-stay-on-the-first-device': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'this.ranks.mayDismiss(this.personOf(by), this.personOf(who), seq)',
     replace: 'this.ranks.mayDismiss(by, this.personOf(who), seq)',
   },
   'appointment-is-for-a-device': {
-    file: '../record/belonging.ts',
+    file: '../record/roster-state.ts',
     find: 'this.ranks.appoint(author, person, seq)',
     replace: 'this.ranks.appoint(author, who, seq)',
   },

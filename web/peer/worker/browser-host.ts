@@ -107,7 +107,7 @@ export class BrowserHost {
     [this.#manager, this.#user] = [manager, user];
     manager.subscribe(this.#push);
     this.#suspender = new PageSuspender({
-      peers: user.devices.beforeRest(peers),
+      peers: user.devices.withReadMarkFlush(peers),
       demands: () =>
         manager.list().map((group) => (this.#push.needsPage(group) ? 'needed' : demandOf(group))),
     });
@@ -238,7 +238,7 @@ export class BrowserHost {
       this.#push.attach(options.data, opened.value);
       return opened;
     });
-    const { openNode } = peers;
+    const { openPeerHandle } = peers;
     const notifier = new Notifier({
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
@@ -248,7 +248,7 @@ export class BrowserHost {
     });
     const views = new ViewClient(log);
     const manager = new GroupManager({
-      openNode,
+      openPeerHandle,
       views,
       store,
       log,
@@ -260,7 +260,7 @@ export class BrowserHost {
     const user = new UserState({
       manager,
       store,
-      openNode,
+      openPeerHandle,
       log,
       site,
       notifier,

@@ -53,7 +53,7 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
       replyWith('code', context.peer.membership.makeCode(), context),
     ),
     'group-code': fieldlessCommand(({ events, peer, ref }) =>
-      events.reply('group-code', peer.membership.groupCode(), ref),
+      events.reply('group-code', peer.membership.safetyNumber(), ref),
     ),
     remove: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),

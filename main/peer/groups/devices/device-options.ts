@@ -17,7 +17,7 @@ export const DEVICES_FILE = 'devices.json';
 export interface DeviceOptions {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
-  readonly openNode: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly log: Logger;
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */

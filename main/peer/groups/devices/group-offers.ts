@@ -95,7 +95,7 @@ export class GroupOffers {
   }
 
   /** Makes the user's other devices leave a group too, unless it has no other person, who could invite the user again. */
-  async tellLeaving(ref: GroupRef): Promise<void> {
+  async announceLeaving(ref: GroupRef): Promise<void> {
     const { memberships } = this.#deps;
     const left = memberships.get(ref);
     if (left === null) return;

@@ -125,8 +125,8 @@ export class LinkedDevices {
     this.#commit();
   }
 
-  tellLeaving(ref: GroupRef): Promise<void> {
-    return this.#sync.run(() => this.#offers.tellLeaving(ref));
+  announceLeaving(ref: GroupRef): Promise<void> {
+    return this.#sync.run(() => this.#offers.announceLeaving(ref));
   }
 
   sendReadMarks(): Promise<boolean> {

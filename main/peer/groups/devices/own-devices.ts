@@ -150,8 +150,8 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   /** Call before the user leaves a group for good, so that their other devices leave it too. */
-  async tellLeaving(ref: GroupRef): Promise<void> {
-    await this.#linked?.tellLeaving(ref);
+  async announceLeaving(ref: GroupRef): Promise<void> {
+    await this.#linked?.announceLeaving(ref);
   }
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
@@ -160,7 +160,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   }
 
   /** Wraps `peers`, so that the read marks are sent before they are suspended. */
-  beforeRest(peers: Suspendable): Suspendable {
+  withReadMarkFlush(peers: Suspendable): Suspendable {
     let isAsleep = false;
     return {
       rest: async () => {

@@ -23,7 +23,7 @@ const NO_INVITES: InviteStore = {
 };
 
 export interface PairingDeps {
-  readonly openNode: PeerOpener<PeerHandle>;
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly folder: string;
   readonly host: string;
   readonly log: Logger;
@@ -76,10 +76,10 @@ export class Pairing {
   }
 
   async #open(options: PairingOptions): Promise<Result<GroupPeer, PeerError>> {
-    const { folder: data, host, log, openNode } = this.#deps;
+    const { folder: data, host, log, openPeerHandle } = this.#deps;
     const { anywhere, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
-    const opened = await openNode(
+    const opened = await openPeerHandle(
       {
         data,
         id,

@@ -11,7 +11,8 @@ import { bytesOfHex } from '../../bytes.ts';
 import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinParams, startParams } from '../opening.ts';
-import { refusal, type Running, runningOf } from '../user/running-group.ts';
+import { type Running, runningOf } from '../user/running-group.ts';
+import { refusal } from '../window/error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
 

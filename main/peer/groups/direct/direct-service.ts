@@ -22,7 +22,8 @@ import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
-import { refusal, type Running, runningOf } from '../user/running-group.ts';
+import { type Running, runningOf } from '../user/running-group.ts';
+import { refusal } from '../window/error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { ComposerState } from '../window/composer-state.ts';
 import {
@@ -155,7 +156,7 @@ export class DirectService {
   }
 
   /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
-  async tellLeaving(group: OpenGroup): Promise<void> {
+  async announceLeaving(group: OpenGroup): Promise<void> {
     const chat = runningOf(group);
     if (chat === null || stateOf(chat) !== 'joined') return;
     for (const { person, via } of this.#finder().partnersIn(chat)) {

@@ -23,11 +23,11 @@ export async function dropDeletedEdits(
   if (group === null) return;
   const { ref } = group;
   for (const topic of store.draftTopics(ref)) {
-    const aim = store.aim(ref, topic);
-    if (aim?.kind !== 'edit' || !(await isDeleted(group, aim.message))) continue;
+    const draftTarget = store.draftTarget(ref, topic);
+    if (draftTarget?.kind !== 'edit' || !(await isDeleted(group, draftTarget.message))) continue;
     // Meanwhile the user may have started editing another message.
-    if (store.aim(ref, topic)?.message !== aim.message) continue;
-    store.saveAim(ref, null, topic);
+    if (store.draftTarget(ref, topic)?.message !== draftTarget.message) continue;
+    store.saveDraftTarget(ref, null, topic);
     store.flush();
   }
 }

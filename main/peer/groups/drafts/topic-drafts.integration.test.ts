@@ -66,15 +66,15 @@ async function quit(): Promise<void> {
 async function draftIn(topic: string | null) {
   await manager.get(group)?.readState.showTopic({ topic });
   const snapshot = await windowSession.getSnapshot({ group });
-  return [snapshot?.draft, snapshot?.aim];
+  return [snapshot?.draft, snapshot?.draftTarget];
 }
 
-test('each topic keeps its own text and aim across a restart, until the group is left', async () => {
+test('each topic keeps its own text and target across a restart, until the group is left', async () => {
   writeReleased(undefined);
   await start();
   windowSession.composer.saveDraft({ group, text: 'for everybody' });
   windowSession.composer.saveDraft({ group, text: 'the tent', topic: TRIP });
-  windowSession.composer.saveAim({ group, aim: reply, topic: TRIP });
+  windowSession.composer.saveDraftTarget({ group, draftTarget: reply, topic: TRIP });
   await draftIn(FOOD);
   await quit();
   await start();
@@ -98,7 +98,7 @@ test.each([
     await start();
     expect(await windowSession.getSnapshot({ group })).toMatchObject({
       draft: 'the tent',
-      aim: reply,
+      draftTarget: reply,
     });
     expect(await draftIn(other)).toEqual(['', null]);
   },

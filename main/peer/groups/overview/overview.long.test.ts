@@ -32,7 +32,7 @@ function appAt(root = temporaryFolder()) {
   const news: NotifiableMessage[] = [];
   const sent: RendererEvent[] = [];
   const { manager, windowSession: session } = createGroupFixture(open, store, {
-    openNode: peers.openNode,
+    openPeerHandle: peers.openPeerHandle,
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},

@@ -205,7 +205,7 @@ export function fakeMembership(link: () => string): GroupPeer['membership'] {
     removeMember: async () => done,
     appoint: async () => done,
     allowBrowsers: async () => done,
-    groupCode: () => ({ digits: ['12345'], words: ['lake'] }),
+    safetyNumber: () => ({ digits: ['12345'], words: ['lake'] }),
   };
 }
 

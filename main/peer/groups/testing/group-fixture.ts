@@ -28,7 +28,7 @@ export function createGroupFixture(
   readonly windowSession: WindowSession;
 } {
   const manager = new GroupManager({
-    openNode: new SuspendablePeers(open).openNode,
+    openPeerHandle: new SuspendablePeers(open).openPeerHandle,
     views: localViews,
     store,
     site: null,
@@ -48,7 +48,7 @@ export function createGroupFixture(
   const user = new UserState({
     ...{ manager, store, kind: 'computer', defaultName: 'Test', site: null, pages: null },
     log: createLogger({ level: 'silent' }),
-    openNode: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
+    openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { invitedToChat: nothing },
     window: () => windowSession,

@@ -38,5 +38,3 @@ export function asCarriers<Group extends Pick<Running, 'status'>>(
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
   return groups.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || peopleIn(b) - peopleIn(a));
 }
-
-export { refusal } from '../window/error-text.ts';

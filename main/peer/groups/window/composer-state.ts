@@ -116,11 +116,11 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
   }
 
   /** Persists the draft's target: the message that it replies to or edits. */
-  saveAim({ aim, group, topic }: Args<'saveAim'>): null {
+  saveDraftTarget({ draftTarget, group, topic }: Args<'saveDraftTarget'>): null {
     const of = this.#options.manager.get(group);
     if (of === null) return null;
-    of.presences.typed(aim?.kind !== 'edit' || aim.typed === aim.text);
-    this.#options.store.saveAim(group, aim, topic);
+    of.presences.typed(draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text);
+    this.#options.store.saveDraftTarget(group, draftTarget, topic);
     void dropDeletedEdits(this.#options.store, of);
     return null;
   }
@@ -166,7 +166,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
       const orphan = this.#draftOf(ref, topic);
       this.#draftOf(ref, undefined).takeBack(orphan.words());
       orphan.setWords('');
-      store.saveAim(ref, null, topic);
+      store.saveDraftTarget(ref, null, topic);
     }
   }
 }

@@ -195,7 +195,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     if (view.status !== null && topic === undefined)
       this.composer.adoptOrphans(ref, view.status.topics);
     const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
-    return { ...view, draft, aim: isOpen ? store.aim(ref, topic) : null, notice };
+    return { ...view, draft, draftTarget: isOpen ? store.draftTarget(ref, topic) : null, notice };
   }
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */

@@ -51,10 +51,10 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
         ? rendezvousOf(invite.group, invite.ticket.invite.key)
         : null,
     openInvites: () => {
-      const { current, roster: entrants } = group;
-      if (current === null || entrants === undefined) return [];
-      return [...entrants.invites.values()]
-        .filter((one) => isInviteUsable(one, wallNow()) && entrants.isMember(one.maker))
+      const { current, roster: admittedDevices } = group;
+      if (current === null || admittedDevices === undefined) return [];
+      return [...admittedDevices.invites.values()]
+        .filter((one) => isInviteUsable(one, wallNow()) && admittedDevices.isMember(one.maker))
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(current.id, key));
     },

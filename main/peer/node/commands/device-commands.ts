@@ -12,7 +12,7 @@ import {
   type SendOutcome,
 } from '../../../../shared/model.ts';
 import { displayNamesOf } from '../../../../shared/names.ts';
-import type { InviteState } from '../../../../shared/record/belonging.ts';
+import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts';
 import { OWN_INVITE, RETIREMENT } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -139,12 +139,12 @@ export class DeviceCommands {
   }
 
   /** The further access that a device's thief may have. The user decides which of it to retire and to revoke. */
-  cameFrom(device: PeerKey): DeviceDescendants {
+  descendantsOfDevice(device: PeerKey): DeviceDescendants {
     const { group, membership, status } = this.#deps;
     const line = new Set([device]);
     const cameWith = new Set<string>();
     // In the order of admission, so a maker comes before the devices that it has linked.
-    for (const [key, { admission }] of group.roster?.entrants ?? []) {
+    for (const [key, { admission }] of group.roster?.admittedDevices ?? []) {
       if (admission?.invite.device === undefined || key === group.self) continue;
       if (line.has(admission.invite.maker)) line.add(key);
       if (line.has(key)) cameWith.add(admission.invite.key);

@@ -2,7 +2,7 @@
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
 import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import {
-  type GroupFingerprint,
+  type SafetyNumber,
   type InviteTerms,
   type InviteView,
   isAdmittedMember,
@@ -15,7 +15,7 @@ import {
   type SendOutcome,
 } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
-import type { InviteState } from '../../../../shared/record/belonging.ts';
+import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
 import {
   encodeAppointment,
@@ -169,7 +169,7 @@ export class MembershipCommands {
    */
   #revokeInvitesOf(who: PeerKey, all: boolean): void {
     const roster = this.#deps.group.roster;
-    const cameWith = roster?.entrants.get(who)?.admission?.invite.key;
+    const cameWith = roster?.admittedDevices.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
       const mayHave =
         invite.key === cameWith ||
@@ -205,7 +205,7 @@ export class MembershipCommands {
   }
 
   /** The safety number that members compare to verify each other's keys. */
-  groupCode(): GroupFingerprint {
+  safetyNumber(): SafetyNumber {
     return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
   }
 

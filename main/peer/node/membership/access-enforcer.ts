@@ -93,7 +93,7 @@ export class AccessEnforcer {
     const { roster } = admission;
     const unknown = vouchers.filter((voucher) => {
       const said = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
-      const isNew = said?.kind === 'admission' && !roster.entrants.has(said.who);
+      const isNew = said?.kind === 'admission' && !roster.admittedDevices.has(said.who);
       return (
         isNew &&
         this.#deps.group.signatures?.isIntact(voucher) === true &&

@@ -223,7 +223,7 @@ export class AdmissionControl {
   credentialsOf(who: PeerKey): Credentials | null {
     const way = this.#roster.admissionChainOf(who);
     if (way === null) return null;
-    const { seq = null, voucher = null } = this.#roster.entrants.get(who) ?? {};
+    const { seq = null, voucher = null } = this.#roster.admittedDevices.get(who) ?? {};
     const isFinal = this.#roster.isFinalMember(who);
     const { roots } = this.#group;
     return { kind: 'member', roots, seq: (isFinal && seq) || 0, way, ...(voucher && { voucher }) };
@@ -391,7 +391,7 @@ export class AdmissionControl {
   authoriseByMail(admission: Admission): { readonly sentAt: number } | 'refused' | 'later' {
     const [{ until }, now] = [admission.invite, wallNow()];
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
-    const isKnown = this.#roster.entrants.has(admission.who);
+    const isKnown = this.#roster.admittedDevices.has(admission.who);
     if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
     return this.#rateLimit.tryTake(wallNow()) ? { sentAt } : 'later';
   }

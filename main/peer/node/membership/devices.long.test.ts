@@ -166,7 +166,7 @@ test('two devices that retire each other apart: afterwards exactly one is in', a
     await peer.close();
   }
   const all = await Promise.all(
-    [laptop, phone, ben].map(({ data }, i) => startPeer(i + 1, { data, readsOn: true })),
+    [laptop, phone, ben].map(({ data }, i) => startPeer(i + 1, { data, staysReadable: true })),
   );
   await until(() => {
     const out = all.map(({ peer }) =>
@@ -197,7 +197,7 @@ test('a recovery link works twice and after its maker’s retirement, and the th
       expect.objectContaining({ id: 2, linkedBy: person }),
     ),
   );
-  expect(restored.peer.devices.cameFrom(person).invites.map(({ key }) => key)).toEqual([
+  expect(restored.peer.devices.descendantsOfDevice(person).invites.map(({ key }) => key)).toEqual([
     file.key,
     thiefs.key,
   ]);

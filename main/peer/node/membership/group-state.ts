@@ -155,9 +155,11 @@ export class GroupState {
   /** All devices that the owner of `key` has ever had. */
   everyDeviceOf(key: PeerKey): readonly PeerKey[] {
     const { roster } = this;
-    if (roster?.hasLinkedDevices !== true || !roster.entrants.has(key)) return [key];
+    if (roster?.hasLinkedDevices !== true || !roster.admittedDevices.has(key)) return [key];
     const person = roster.personOf(key);
-    return [...roster.entrants.keys()].filter((device) => roster.personOf(device) === person);
+    return [...roster.admittedDevices.keys()].filter(
+      (device) => roster.personOf(device) === person,
+    );
   }
 
   /**

@@ -31,15 +31,15 @@ function olgas(
   admissions: readonly (readonly [seq: number | null, sentAt: number])[],
   { hasMailKeys = false, isLearner = false } = {},
 ) {
-  const entrants = new Map(
+  const admittedDevices = new Map(
     admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, voucher: { sentAt } }]),
   );
   const personOf = (key: string) => key;
-  const roster = { entrants, personOf, admins: new Set(), removed: new Map() };
+  const roster = { admittedDevices, personOf, admins: new Set(), removed: new Map() };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
   const members = new Members({ group, features: 0 } as unknown as MembersDeps);
   vi.spyOn(members.mail, 'hasKeys').mockReturnValue(hasMailKeys);
-  return [...entrants.keys()].map((key, at) =>
+  return [...admittedDevices.keys()].map((key, at) =>
     members.describe(
       { id: at + 2, key, name: 'Olga', address: '', voter: false },
       { members: [], peers: [] },

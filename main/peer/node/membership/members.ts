@@ -103,7 +103,9 @@ export class Members {
     const first = person === key ? member : members.find((one) => one.key === person);
     const name = this.#profile.nameOf(person) ?? (first ?? member).name;
     // A learner enters no voter set, and announces no name unless it changes it.
-    const admitted = this.isLearner(key) ? this.#deps.group.roster?.entrants.get(key)?.seq : null;
+    const admitted = this.isLearner(key)
+      ? this.#deps.group.roster?.admittedDevices.get(key)?.seq
+      : null;
     const joined = admitted ?? this.#profile.joinedOf(key);
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
     const features =
@@ -161,7 +163,7 @@ export class Members {
     const { group } = this.#deps;
     const person = group.personOf(key);
     if (person === key) return {};
-    const { admission, voucher } = group.roster?.entrants.get(key) ?? {};
+    const { admission, voucher } = group.roster?.admittedDevices.get(key) ?? {};
     const link = admission &&
       voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
     return { person, ...link };
@@ -182,9 +184,9 @@ export class Members {
   > {
     const roster = this.#deps.group.roster;
     if (roster === undefined) return {};
-    const entrant = roster.entrants.get(key);
+    const entrant = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);
-    const inviter = roster.entrants.get(roster.personOf(key))?.admission?.invite.maker;
+    const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;
     // An honest voter was admitted before it entered a voter set.
     const isUninvited = entrant === undefined && this.#profile.sinceOf(key) !== null;
     return {

@@ -70,7 +70,7 @@ export class RecentSource {
   #isVoid({ body, id }: Message): boolean {
     const { roster } = this.#deps.group;
     const said = payloadOf(body);
-    if (said.kind === 'admission') return roster?.entrants.get(said.who)?.voucher?.id !== id;
+    if (said.kind === 'admission') return roster?.admittedDevices.get(said.who)?.voucher?.id !== id;
     if (said.kind === 'retirement') return roster?.isFinallyRetired(said.who) !== true;
     return said.kind === 'removal' && roster?.removed.get(said.who)?.id !== id;
   }

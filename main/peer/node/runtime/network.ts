@@ -126,8 +126,8 @@ export class PeerNetwork {
   /** With port 0 in the options, falls back to a free port if the folder's is taken. */
   async listen(): Promise<Result<null, PeerError>> {
     const { group, metadata, options } = this.#deps;
-    const { entrants, invites } = group.roster ?? {};
-    const isAlone = entrants?.size === 1 && invites?.size === 0;
+    const { admittedDevices, invites } = group.roster ?? {};
+    const isAlone = admittedDevices?.size === 1 && invites?.size === 0;
     this.#isLoopbackOnly = options.opensLate === true && isAlone && !metadata.current.anywhere;
     return this.#listenWithFallback(options.port === 0);
   }

@@ -65,7 +65,7 @@ export class TestApp {
   async start(): Promise<void> {
     const peers: Peer[] = [];
     let isDead = false;
-    const { openNode } = new SuspendablePeers(async (options, onEvent) => {
+    const { openPeerHandle } = new SuspendablePeers(async (options, onEvent) => {
       if (isDead) return err({ code: 'DISK', message: 'killed', fatal: true });
       const all = { inviteStore: NO_INVITES, ...options, ...this.given };
       const opened = await openPeer(all, (event) => (isDead ? undefined : onEvent(event)));
@@ -78,7 +78,7 @@ export class TestApp {
       show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
       hide: (group) => this.ringing.delete(group),
     });
-    const base = { openNode, store, log: SILENT, site: null };
+    const base = { openPeerHandle, store, log: SILENT, site: null };
     const manager = new GroupManager({
       ...base,
       views: localViews,

@@ -55,14 +55,14 @@ export type AreSigned = (admission: Admission) => boolean;
 export const PENDING_SEQ: Seq = Infinity;
 
 type State = Pick<
-  Belonging,
-  'entrants' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isChat'
+  RosterState,
+  'admittedDevices' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isChat'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
-export class Belonging {
+export class RosterState {
   /** Every device ever admitted. */
-  readonly entrants: Map<PeerKey, AdmittedMember>;
+  readonly admittedDevices: Map<PeerKey, AdmittedMember>;
   /** The devices that each person has linked to the first one, in order. */
   readonly linked: Map<PersonKey, readonly PeerKey[]>;
   ranks: Admins;
@@ -79,7 +79,7 @@ export class Belonging {
   #admins: ReadonlySet<PeerKey> | null = null;
 
   constructor(from: State) {
-    this.entrants = new Map(from.entrants);
+    this.admittedDevices = new Map(from.admittedDevices);
     this.linked = new Map(from.linked);
     this.ranks = from.ranks.copy((device) => this.personOf(device));
     this.removed = new Map(from.removed);
@@ -103,7 +103,7 @@ export class Belonging {
   }
 
   personOf(device: PeerKey): PersonKey {
-    return this.entrants.get(device)?.person ?? device;
+    return this.admittedDevices.get(device)?.person ?? device;
   }
 
   /** The person's devices that are not retired or removed. */
@@ -113,12 +113,12 @@ export class Belonging {
 
   /** Whether this device is in the group. */
   isMember(device: PeerKey): boolean {
-    return this.entrants.has(device) && !this.removed.has(device);
+    return this.admittedDevices.has(device) && !this.removed.has(device);
   }
 
   /** Whether this device's person is in the group, even if all their devices are retired. */
   hasPersonOf(device: PeerKey): boolean {
-    return this.entrants.has(device) && this.removed.get(device)?.body[0] !== REMOVAL;
+    return this.admittedDevices.has(device) && this.removed.get(device)?.body[0] !== REMOVAL;
   }
 
   /** Applies a membership record. Records by non-members are ignored. */
@@ -149,7 +149,7 @@ export class Belonging {
   }
 
   get #personCount(): number {
-    return new Set(Array.from(this.entrants.values(), ({ person }) => person)).size;
+    return new Set(Array.from(this.admittedDevices.values(), ({ person }) => person)).size;
   }
 
   #becomeDirect({ body }: Message): void {
@@ -188,13 +188,13 @@ export class Belonging {
     { areSigned, message, seq }: { message: Message; seq: Seq | null; areSigned: AreSigned },
   ): void {
     const { invite, who } = admission;
-    if (this.entrants.has(who)) return;
+    if (this.admittedDevices.has(who)) return;
     if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
     const unrecorded = { ...invite, mark: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
     const person = invite.device === undefined ? who : this.personOf(invite.maker);
-    this.entrants.set(who, { person, admission, seq, voucher: message });
+    this.admittedDevices.set(who, { person, admission, seq, voucher: message });
     if (person === who) return;
     this.linked.set(person, [...(this.linked.get(person) ?? []), who]);
     this.#admins = null;
@@ -236,7 +236,7 @@ export class Belonging {
     if (!this.mayRetire(by.author, device, seq)) return;
     this.removed.set(device, by);
     this.#admins = null;
-    const cameWith = this.entrants.get(device)?.admission?.invite.key;
+    const cameWith = this.admittedDevices.get(device)?.admission?.invite.key;
     for (const invite of this.invites.values()) {
       const isMadeBy = invite.maker === device && !isRecordedRecovery(invite);
       if (isMadeBy || (invite.key === cameWith && invite.device === 'link'))
@@ -279,7 +279,7 @@ export class Belonging {
   problemWith(admission: Admission, at: number, areSigned: AreSigned): AdmissionProblem | null {
     const { invite, who } = admission;
     if (this.removed.has(who)) return 'removed';
-    if (!this.entrants.has(invite.maker)) return 'unknown';
+    if (!this.admittedDevices.has(invite.maker)) return 'unknown';
     if (!this.hasPersonOf(invite.maker)) return 'maker';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
