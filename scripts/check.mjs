@@ -11,7 +11,8 @@ import { runScript, say, secondsSince } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
 /** The TypeScript projects of the source. tsconfig.json lists the tests as well, for editors and the linter. */
-const source = 'shared main preload renderer teaching web/peer web/site scripts'.split(' ');
+const source =
+  'shared main preload renderer teaching web/forwarder web/peer web/site scripts'.split(' ');
 
 /** Each check's name, and the program in node_modules that runs it. */
 const checks = /** @type {const} */ ([

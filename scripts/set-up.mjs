@@ -32,6 +32,7 @@ import {
   missingDesktop,
   missingWebKit,
 } from './set-up/system-libraries.mjs';
+import { installWorkerd, workerdIsMissing } from './set-up/workerd.mjs';
 
 /**
  * Where the repository has no bundled Node, the system's Node must also be able to run the tools.
@@ -46,6 +47,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
  * @property {boolean} [internet] what a test needs to simulate the internet, where it can be installed
  * @property {boolean} [webKit] WebKit for the tests of the phone's page, where it can be installed
+ * @property {boolean} [workerd] Cloudflare's runtime for the test of the forwarder, where it has a build
  * @property {boolean} [systemNode] that dist/main/cli.js runs in one process on the system's Node, however old
  * @property {boolean} [optimised] no quickly compiled SQLite
  * @property {() => Promise<void>} [meanwhile] work that needs only the npm packages, done beside the other steps
@@ -87,6 +89,7 @@ async function isReady(wanted) {
   if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
   if (wanted.internet && canInstallPackages() && missingInternet().length > 0) return false;
   if (wanted.webKit && canInstallPackages() && missingWebKit().length > 0) return false;
+  if (wanted.workerd && workerdIsMissing()) return false;
   return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
 }
 
@@ -114,6 +117,7 @@ async function install(wanted) {
   const outcomes = await Promise.allSettled([
     addon && installAddon(addon),
     installForWindows(wanted, takesStandIn),
+    wanted.workerd && workerdIsMissing() && installWorkerd(),
     wanted.meanwhile?.(),
   ]);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;

@@ -15,7 +15,8 @@ runScript(async () => {
   const windows = name === 'app';
   const displayServer = windows && !hasDisplay();
   const ofLongSuite = { internet: suite !== 'short', webKit: windows && suite !== 'short' };
-  await setUp({ electron: windows, displayServer, sleep: windows, ...ofLongSuite });
+  const workerd = name === 'integration' && suite !== 'short';
+  await setUp({ electron: windows, displayServer, sleep: windows, workerd, ...ofLongSuite });
   if (!Object.hasOwn(tiers, name)) {
     throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }

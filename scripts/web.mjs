@@ -1,4 +1,4 @@
-/** `npm run web` serves the site with the browser peer on this computer, beside two mailbox relays of its own. */
+/** `npm run web` serves the site with the browser peer on this computer, beside two mailbox relays and a push forwarder. */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
 import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
@@ -10,6 +10,7 @@ import { setUp } from './set-up.mjs';
 /** Fixed, because a browser keeps its groups by origin, and a group its relays by URL. */
 const SITE_PORT = 7480;
 const RELAY_PORTS = [7481, 7482];
+const FORWARDER_PORT = 7483;
 
 runScript(async () => {
   await setUp({});
@@ -18,12 +19,17 @@ runScript(async () => {
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
   const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
+  const { serveForwarder } = await import('../web/forwarder/node-server.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
   const urls = RELAY_PORTS.map((port) => `ws://127.0.0.1:${port}`);
-  await step('Building', () => buildSite(folder, { site, releases: null, relays: urls }, []));
+  const forwarder = `http://127.0.0.1:${FORWARDER_PORT}/`;
+  await step('Building', () =>
+    buildSite(folder, { site, releases: null, relays: urls, forwarder }, []),
+  );
   await Promise.all([
     serveFolder(folder, SITE_PORT),
+    serveForwarder(FORWARDER_PORT),
     ...RELAY_PORTS.map((port) => startTestRelay({ port })),
   ]).catch((error) => {
     throw new Complaint(`Is npm run web running already? ${error.message}`);

@@ -39,6 +39,8 @@ export const FEATURE = {
   spoilers: 14,
   /** Shows pins, the group's description, and pictures of members and groups. Older apps ignore them. */
   groupInfo: 12,
+  /** Rings phones by the subscriptions in letters (shared/push/ringer.ts). A page without a forwarder lacks it. */
+  ringing: 17,
 } as const;
 
 /** The features of this build. */

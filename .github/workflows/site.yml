@@ -23,6 +23,7 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     env:
       LOCKSTEP_SITE: ${{ vars.LOCKSTEP_SITE }}
+      LOCKSTEP_FORWARDER: ${{ vars.LOCKSTEP_FORWARDER }}
       LOCKSTEP_RELEASES: https://github.com/${{ github.repository }}/releases/latest
     steps:
       - uses: actions/checkout@v6
@@ -37,3 +38,9 @@ jobs:
           path: dist/site
       - id: publish
         uses: actions/deploy-pages@v4
+      - name: Publish the push forwarder
+        if: vars.CLOUDFLARE_ACCOUNT_ID != ''
+        run: npx wrangler@4.173.1 deploy --config dist/forwarder/wrangler.json
+        env:
+          CLOUDFLARE_ACCOUNT_ID: ${{ vars.CLOUDFLARE_ACCOUNT_ID }}
+          CLOUDFLARE_API_TOKEN: ${{ secrets.CLOUDFLARE_API_TOKEN }}

@@ -25,9 +25,13 @@ export const WEBRTC_ARGS = [
 ];
 
 /** Without `stunServers` the page has no WebRTC. */
-export async function serveSite(launcher: AppLauncher, stunServers: readonly string[] | null) {
+export async function serveSite(
+  launcher: AppLauncher,
+  stunServers: readonly string[] | null,
+  forwarder: string | null = null,
+) {
   const folder = join(launcher.folder, 'site');
-  await buildSite(folder, { site: null, releases: null }, stunServers);
+  await buildSite(folder, { site: null, releases: null, forwarder }, stunServers);
   const site = await serveFolder(folder, 0);
   onTestFinished(() => site.close());
   return { ...site, folder };
@@ -45,13 +49,17 @@ export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Ph
 export async function groupOnSite(
   launcher: AppLauncher,
   {
+    forwarder = null,
     stunServers = null,
     webRtc = null,
-  }: Pick<PeerOptions, 'webRtc'> & { stunServers?: readonly string[] | null } = {},
+  }: Pick<PeerOptions, 'webRtc'> & {
+    forwarder?: string | null;
+    stunServers?: readonly string[] | null;
+  } = {},
 ) {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
-  const site = await serveSite(launcher, stunServers);
+  const site = await serveSite(launcher, stunServers, forwarder);
   const pool = createRelayPool({ allowed: urls, log: SILENT });
   onTestFinished(async () => {
     pool.close();
@@ -62,6 +70,7 @@ export async function groupOnSite(
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return {
     ada,
+    data,
     folder: site.folder,
     relays,
     restart: async (): Promise<Peer> => (await startPeer(1, { data, mailbox, webRtc })).peer,

@@ -1,7 +1,10 @@
-/** `#platform/push` in Node. The client is loaded by the first push. */
-import type { SendPush } from '../peer/platform/push.ts';
+/** `#platform/push` in Node. The transport is loaded by the first push. */
+import type { PushTransport } from '../../shared/push/transport.ts';
 
-export const sendPush: SendPush | null = async (request) => {
-  const { postPush } = await import('./web-push/client.ts');
-  return postPush(request, process.env['LOCKSTEP_PUSH'] ?? '');
-};
+export function pushTransport(): PushTransport | null {
+  if (process.env['LOCKSTEP_PUSH'] === 'off') return null;
+  return async (pushes) => {
+    const { postPushes } = await import('./web-push/transport.ts');
+    return postPushes(pushes, process.env['LOCKSTEP_PUSH'] ?? '');
+  };
+}

@@ -14,14 +14,18 @@ const BROWSER_PEER_PAGE = 'app';
 
 const source = join(root, 'web', 'site');
 
-/** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[] }} Addresses */
+/** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[], readonly forwarder?: string | null }} Addresses */
 
 /**
  * @param {string} folder the output folder; its contents are replaced
- * @param {Addresses} addresses without `relays`, the browser peer starts no groups
+ * @param {Addresses} addresses without `relays`, the browser peer starts no groups; without `forwarder`, it rings no phones
  * @param {readonly string[] | null} stunServers for the browser peer; null leaves it without WebRTC
  */
-export async function buildSite(folder, { relays = [], releases, site }, stunServers = null) {
+export async function buildSite(
+  folder,
+  { forwarder = null, relays = [], releases, site },
+  stunServers = null,
+) {
   const { script, style } = await buildBrowserPart();
   const policy = [
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
@@ -47,6 +51,7 @@ export async function buildSite(folder, { relays = [], releases, site }, stunSer
   const app = join(folder, BROWSER_PEER_PAGE);
   if (stunServers !== null) addSetting(app, 'stun-servers', stunServers.join() || 'none');
   if (relays.length > 0) addSetting(app, 'relays', relays.join());
+  if (forwarder !== null) addForwarder(app, forwarder);
   writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));
 }
@@ -63,6 +68,14 @@ function addSetting(folder, name, value) {
   const id = createHash('sha256').update(meta).digest('hex').slice(0, 8);
   writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${meta}</head>`));
   writeFileSync(worker, readFileSync(worker, 'utf8').replace('{"id":"', `{"id":"${id}`));
+}
+
+/** @param {string} folder @param {string} url */
+function addForwarder(folder, url) {
+  addSetting(folder, 'forwarder', url);
+  const page = join(folder, 'index.html');
+  const allowed = `connect-src ${new URL(url).origin}`;
+  writeFileSync(page, readFileSync(page, 'utf8').replace('connect-src', allowed));
 }
 
 async function buildBrowserPart() {

@@ -2,7 +2,7 @@
  * Bundles the targets named on the command line, for scripts/build.mjs. Runs on the repository's own Node, which can
  * load Vite's TypeScript configuration. A per-user lock serialises builds.
  */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { buildConfigs } from '../../vite.config.ts';
@@ -26,7 +26,9 @@ runScript(() =>
       markBuilt(target, builtFrom);
       say(`  dist/${target} in ${secondsSince(begin)} s`);
     }
-    if (wanted.some((target) => programs.includes(target))) {
+    // The site builds `web` without the rest of the app.
+    const hasApp = programs.every((one) => existsSync(join(root, 'dist', one, 'licences.json')));
+    if (hasApp && wanted.some((target) => programs.includes(target))) {
       writeFileSync(join(root, 'dist', 'licences.txt'), licencesOfApp());
     }
   }),

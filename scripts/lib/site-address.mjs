@@ -1,4 +1,4 @@
-/** Validates the site's URL, which its publisher gives in LOCKSTEP_SITE. */
+/** Validates the URLs that the site's publisher gives in LOCKSTEP_SITE and LOCKSTEP_FORWARDER. */
 import { Complaint } from './terminal.mjs';
 
 /**
@@ -13,4 +13,20 @@ export function siteAddress(said = process.env['LOCKSTEP_SITE']) {
     throw new Complaint(`LOCKSTEP_SITE is an address like https://chat.example, not ${said}`);
   }
   return url.href.replace(/\/$/, '');
+}
+
+/**
+ * The push forwarder's URL; null if there is none.
+ * @returns {string | null}
+ */
+export function forwarderAddress(said = process.env['LOCKSTEP_FORWARDER']) {
+  if (!said) return null;
+  const href = URL.canParse(said) ? new URL(said).href : '';
+  // Only what a content security policy can name.
+  if (!/^https:\/\/[a-z\d.-]+(?::\d+)?\/[\w./~%-]*$/.test(href)) {
+    throw new Complaint(
+      `LOCKSTEP_FORWARDER is an address like https://lockstep-forwarder.NAME.workers.dev, not ${said}`,
+    );
+  }
+  return href;
 }

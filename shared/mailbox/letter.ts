@@ -2,7 +2,7 @@
  * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
  * The sender's identity key signs these bytes. A later version may append fields.
  *
- *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push
  */
 import { type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../protocol/types.ts';
@@ -24,6 +24,7 @@ import {
   writePosition,
 } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { type PushSection, readPushSection, writePushSection } from '../push/section.ts';
 import { type CommitClaim, encodeCommitClaim } from '../record/mailbox.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
 
@@ -92,6 +93,8 @@ export interface Letter {
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
   readonly welcome: Welcome | null;
+  /** Missing in the letters of older apps. */
+  readonly push?: PushSection;
 }
 
 export function recipientOf(key: PeerKey): number {
@@ -135,6 +138,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
     w.u8(Number(hasHistory));
     writeMemberRows(w, members);
   });
+  if (letter.push !== undefined) writePushSection(w, letter.push);
   return w.take();
 }
 
@@ -154,6 +158,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     welcome: r.flag()
       ? { credentials: r.bytes(r.u32()), hasHistory: r.flag(), members: readMemberRows(r) }
       : null,
+    ...(r.remaining > 0 && { push: readPushSection(r) }),
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }

@@ -231,7 +231,7 @@ test.each([
   one.write();
   one.post();
   one.write();
-  expect(one.plan()).toEqual({ kind: 'wait', until: 5_000 });
+  expect(one.plan()).toEqual({ kind: 'wait', until: 3_000 });
   begin(one);
   expect([one.machine.pacing.planAt(0), one.plan().errand]).toEqual([delayMs, 'messages']);
 });

@@ -3,14 +3,28 @@
  * host reports what the relays serve and what the letters say, and carries out the decisions. The simulator is such a host too.
  */
 import type { PeerKey, Seq } from '../model.ts';
+import {
+  type PushSection,
+  shortIdOf,
+  subscriptionIdOf,
+  subscriptionsWithin,
+} from '../push/section.ts';
 import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
 import { type Contents, Deposits } from './deposits.ts';
+import { DEVICES_MAX } from './directory.ts';
 import { type Letter, recipientOf, recordsIn } from './letter.ts';
-import { Needs, REFILL_ENTRIES_MAX } from './needs.ts';
+import { lacksSubscription, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
 import { relaysInUse } from './overlap.ts';
 import { Pacing } from './pacing.ts';
-import { type Decision, type Job, Planner, type Planning, type Situation } from './planner.ts';
+import {
+  type Decision,
+  type DueSubscriptions,
+  type Job,
+  Planner,
+  type Planning,
+  type Situation,
+} from './planner.ts';
 import {
   CLOCK_ERROR_MS,
   type Correspondent,
@@ -21,6 +35,7 @@ import {
   knownOf,
   type MailState,
   type Now,
+  subscriptionsOf,
 } from './state.ts';
 import type { MailDelivery } from './status.ts';
 
@@ -30,11 +45,13 @@ const MISSED_MS = 2 * DAY_MS;
 const SILENCE_MS = 7 * DAY_MS;
 /** A join request shows that a welcome of this age has not arrived. A younger one may have crossed it. */
 const WELCOME_LOST_MS = DAY_MS;
+/** Room for push subscriptions in one letter: about 45. */
+const SUBSCRIPTIONS_BYTES = 48 * 1024;
 
 /** The parts of a letter that the machine reads. */
 export type LetterFacts = Pick<
   Letter,
-  'messages' | 'receipt' | 'recipients' | 'run' | 'sender' | 'sentAt' | 'welcome'
+  'messages' | 'push' | 'receipt' | 'recipients' | 'run' | 'sender' | 'sentAt' | 'welcome'
 >;
 
 /** One event of a letter that this device has posted. */
@@ -146,7 +163,7 @@ export class MailMachine {
   }
 
   #takeReceipt(letter: LetterFacts, now: Now): boolean {
-    const { receipt, recipients, sender, sentAt } = letter;
+    const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
     const known = correspondentOf(state, sender.key, seen);
@@ -154,6 +171,8 @@ export class MailMachine {
     known.knows = [...new Set([...known.knows.filter((one) => current.has(one)), ...recipients])];
     if (sentAt <= known.letterAt && known.letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
+    known.push =
+      push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
     if (wantsRefill) known.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
@@ -177,7 +196,10 @@ export class MailMachine {
       from: recipientOf(sender.key),
       to: recipients.toSorted((a, b) => a - b),
       isWelcome: welcome !== null,
-      ids: recordsIn(letter).map(({ id }) => id),
+      ids: [
+        ...recordsIn(letter).map(({ id }) => id),
+        ...(letter.push?.subscriptions ?? []).map(subscriptionIdOf),
+      ],
       runs: first <= last ? [[first, last]] : [],
     };
   }
@@ -238,7 +260,36 @@ export class MailMachine {
     if (toldTo < Math.min(mailedTo, situation.readTo)) this.owe('due');
     if (group.absent.length === 0) state.receipt = 'none';
     const needs = new Needs(state, group, now.wall);
-    return new Planner({ state, group, needs, pacing }, situation).decide();
+    const subscriptions = this.#dueSubscriptions(now.wall);
+    return new Planner({ state, group, needs, pacing, subscriptions }, situation).decide();
+  }
+
+  /** Only letters carry subscriptions, so for them a connected device counts as absent too. */
+  #dueSubscriptions(wall: number): DueSubscriptions {
+    const { group } = this;
+    const absent = group.devices.filter(({ member }) => member.key !== group.self);
+    const lacked = subscriptionsOf(this.#state, group).filter((one) =>
+      absent.some((device) => lacksSubscription(this.#known(device), one)),
+    );
+    if (lacked.length === 0) return { fresh: [], repair: [] };
+    const needs = new Needs(this.#state, { ...group, absent }, wall);
+    const kinds = lacked.map((one) => needs.ofSubscription(one).kind);
+    return {
+      fresh: lacked.filter((_, index) => kinds[index] === 'fresh'),
+      repair: lacked.filter((_, index) => kinds[index] === 'repair'),
+    };
+  }
+
+  /** The push subscriptions for a job's letter. A welcome has all, and new ones ride along with any letter to everybody. */
+  subscriptionsFor(job: Job, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
+    const all = subscriptionsOf(this.#state, this.group);
+    const { fresh, repair } = this.#dueSubscriptions(wall);
+    const due =
+      job.errand === 'subscriptions' ? [...fresh, ...repair] : job.errand === 'copy' ? [] : fresh;
+    return {
+      held: all.map((one) => shortIdOf(subscriptionIdOf(one))),
+      subscriptions: subscriptionsWithin(SUBSCRIPTIONS_BYTES, job.kind === 'welcome' ? all : due),
+    };
   }
 
   #prune({ detached, now, pending }: Situation): void {
@@ -247,6 +298,7 @@ export class MailMachine {
     const kept = new Set([
       ...pending.map(({ id }) => id),
       ...devices.map(({ record }) => record),
+      ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
     const seen = Math.min(commit, ...others.map((one) => this.#known(one).seen));

@@ -1,6 +1,7 @@
 /** For each absent device at one moment: what its newest receipt lacks, and which stored envelopes it can open. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
 import { isLive } from './deposits.ts';
 import { recipientOf } from './letter.ts';
 import { listsOf } from './overlap.ts';
@@ -70,6 +71,16 @@ function knowsSender(reader: Device, known: Correspondent, sender: Device): bool
     (hasLog && (sender.seq ?? Infinity) <= known.seen) ||
     known.knows.includes(recipientOf(sender.member.key))
   );
+}
+
+/** An older app has no use for one. */
+export function lacksSubscription(
+  { letterAt, push }: Correspondent,
+  subscription: SignedSubscription,
+): boolean {
+  return push === null
+    ? letterAt === 0
+    : !push.held.includes(shortIdOf(subscriptionIdOf(subscription)));
 }
 
 export class Needs {
@@ -208,6 +219,12 @@ export class Needs {
       });
       return this.#needOf(lacking, this.#byId.get(id) ?? [], author === this.#group.self);
     });
+  }
+
+  ofSubscription(subscription: SignedSubscription): Need {
+    const id = subscriptionIdOf(subscription);
+    const lacking = this.#readers.filter(({ known }) => lacksSubscription(known, subscription));
+    return this.#needOf(lacking, this.#byId.get(id) ?? [], false);
   }
 
   /** The lowest seq that may be posted. */

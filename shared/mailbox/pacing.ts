@@ -4,7 +4,7 @@ import { HOUR_MS } from './state.ts';
 /** Records that are written within this time share a letter, … */
 const BATCH_MS = 1_500;
 /** … and after a letter the next one waits this long, unless more was due than had room. */
-const PAUSE_MS = 5_000;
+const PAUSE_MS = 3_000;
 /** For this long after another device's text by mail, its user waits for the answer: there is no pause, and a short batch. */
 const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
@@ -16,7 +16,15 @@ const RETRY_MS = 20_000;
 export const IDLE_MS = HOUR_MS;
 
 /** The kinds of things to post, the most urgent first. */
-export type Errand = 'entries' | 'messages' | 'welcome' | 'repair' | 'copy' | 'receipt';
+export type Errand =
+  | 'entries'
+  | 'messages'
+  | 'welcome'
+  | 'ring'
+  | 'subscriptions'
+  | 'repair'
+  | 'copy'
+  | 'receipt';
 
 export class Pacing {
   /** The page is hidden, and may be stopped at any moment. */

@@ -1,7 +1,8 @@
-/** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, repairs, second copies, a receipt. */
+/** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, repairs, second copies, a receipt. */
 import { must } from '../assert.ts';
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
+import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type Errand, IDLE_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type Space, type Urgency } from './plan.ts';
@@ -50,6 +51,8 @@ export interface Situation {
   readonly canWelcome: boolean;
   /** It posts for the peers that it is connected to. */
   readonly isPoster: boolean;
+  /** It could ring phones for texts that no letter has claimed. */
+  readonly hasUnclaimed: boolean;
   /** It is about to stop, so nothing waits. */
   readonly isFlushing: boolean;
   /** Those of `MailMachine.relays`. */
@@ -74,7 +77,11 @@ export function turnMsOf({ devices, self }: GroupView): number {
   return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
 }
 
+/** The push subscriptions that a device lacks, by their `Need`. */
+export type DueSubscriptions = Readonly<Record<'fresh' | 'repair', readonly SignedSubscription[]>>;
+
 export interface PlannerParts {
+  readonly subscriptions: DueSubscriptions;
   readonly state: MailState;
   readonly group: GroupView;
   readonly needs: Needs;
@@ -102,6 +109,7 @@ export class Planner {
     const job =
       (yield* this.#news()) ??
       this.#welcome() ??
+      this.#push() ??
       (yield* this.#repair()) ??
       (yield* this.#copy()) ??
       this.#receipt();
@@ -149,6 +157,20 @@ export class Planner {
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', errand: 'welcome', device: next.device, relays: next.relays };
+  }
+
+  /** A letter without records, for its push section. */
+  #push(): Job | null {
+    const { group, subscriptions } = this.#parts;
+    const { relays } = group;
+    if (this.#isReady('ring', this.#situation.hasUnclaimed && this.#isAnyRead, this.#sharedDelayMs))
+      return { kind: 'receipt', errand: 'ring', relays };
+    const isFresh = subscriptions.fresh.length > 0;
+    const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnyRead);
+    const isReady = this.#isReady('subscriptions', isDue, isFresh ? 0 : this.#sharedDelayMs);
+    return isReady && (isFresh || this.#hasSpareTokens())
+      ? { kind: 'receipt', errand: 'subscriptions', relays }
+      : null;
   }
 
   *#repair(): Planning<Job | null> {

@@ -1,5 +1,6 @@
-/** What the mailbox's state machine remembers between runs, and what it is told about the group. Ids and times, but no text. */
+/** What the mailbox's state machine remembers between runs, and what it is told about the group. No text of a message. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { PushSection, SignedSubscription } from '../push/section.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
 import type { Head } from './letter.ts';
 
@@ -64,6 +65,8 @@ export interface Correspondent {
   askedOn: readonly string[];
   /** It has connected or posted a letter, so it needs no welcome. */
   isIn: boolean;
+  /** From its newest letter. Null before the first one, and for an older app. */
+  push: Pick<PushSection, 'canRing' | 'held'> | null;
 }
 
 /** Records that one relay stores for a set of devices. Envelopes of one day that agree in all else share a deposit. */
@@ -79,7 +82,7 @@ export interface Deposit {
   readonly from: number | null;
   readonly to: readonly number[];
   readonly isWelcome: boolean;
-  /** The records, final or not. */
+  /** The records, final or not, and the push subscriptions. */
   ids: readonly MessageId[];
   /** The entries that it makes final, as inclusive ranges. */
   runs: readonly (readonly [Seq, Seq])[];
@@ -106,7 +109,18 @@ export interface OwnRecord {
   deliveredTo: readonly number[];
 }
 
+/** What the `Ringer` remembers between runs. */
+export interface RingState {
+  /** The newest texts that a peer has rung for, by `shortIdOf`. */
+  claimed: readonly number[];
+  /** When that list began, on this peer's clock. Older texts never ring. */
+  since: number;
+}
+
 export interface MailState {
+  /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
+  subscriptions: Record<PeerKey, SignedSubscription>;
+  readonly ring: RingState;
   /** By relay. */
   cursors: Record<string, Cursor>;
   readonly members: Record<PeerKey, Correspondent>;
@@ -125,6 +139,8 @@ export interface MailState {
 
 export function freshState(wall: number): MailState {
   return {
+    subscriptions: {},
+    ring: { claimed: [], since: wall },
     cursors: {},
     members: {},
     deposits: [],
@@ -151,10 +167,16 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
     askedAt: 0,
     askedOn: [],
     isIn: false,
+    push: null,
   });
 }
 
 /** An unknown device is taken to have the log up to its keys, or this peer's while those are pending. */
 export function knownOf(state: MailState, group: GroupView, device: Device): Correspondent {
   return correspondentOf(state, device.member.key, device.seq ?? group.commit);
+}
+
+/** The push subscriptions of the current devices. */
+export function subscriptionsOf(state: MailState, group: GroupView): readonly SignedSubscription[] {
+  return group.devices.flatMap(({ member }) => state.subscriptions[member.key] ?? []);
 }

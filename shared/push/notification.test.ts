@@ -50,7 +50,12 @@ test.each(['\u0001', '"', '語', '😀'])('the longest fields of %j fit a push',
     notice: long.slice(0, 64),
   };
   expect(decodeSubscription(encodeSubscription(most, 'mia'), 'mia')).toEqual(most);
-  const { length } = declarativePush(most, { groupName: long, author: long, text: long });
+  const { length } = declarativePush(most, {
+    groupName: long,
+    author: long,
+    text: long,
+    summary: most.notice,
+  });
   expect(length).toBeLessThanOrEqual(PAYLOAD_BYTES_MAX);
 });
 

@@ -3,6 +3,7 @@ import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { bidiIsolate, sanitizeLine } from '../sanitize-line.ts';
+import type { DirectNews, Ring } from './ringer.ts';
 import type { Subscription } from './subscription.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
@@ -15,15 +16,35 @@ export interface PushedMessage {
   readonly groupName: string;
   readonly author: string;
   readonly text: string;
+  /** Such as “12 new messages”; a line above the preview. */
+  readonly summary?: string | undefined;
   /** A direct chat has no name, and goes by the author's. */
   readonly isDirect?: boolean;
 }
 
-/** A step towards a direct chat, which has no subscription of its own until both people are in it. */
-export type DirectNews = { readonly chat: string } & (
-  | { readonly kind: 'invited' | 'accepted' }
-  | { readonly kind: 'answered'; readonly text: string }
-);
+export function payloadOfRing(
+  { alerts, shown, subscriber }: Ring,
+  names: Omit<PushedMessage, 'text'>,
+): Uint8Array {
+  const { rungBy, subscription } = subscriber;
+  const { admitted, navigate, notice, previews, several } = subscription;
+  if (shown.kind === 'direct') return directPush(subscription, names.author, shown.news);
+  if (shown.kind === 'admission')
+    return declarativePush(
+      { ...subscription, notice: admitted ?? notice, previews: false },
+      { ...names, text: '' },
+    );
+  const summary = alerts.length > 1 ? several?.replace('#', String(alerts.length)) : undefined;
+  return declarativePush(
+    {
+      ...subscription,
+      // An older app's page can't read an address with a message.
+      navigate: rungBy === 'claimant' ? `${navigate}&message=${shown.id}` : navigate,
+      notice: previews ? notice : (summary ?? notice),
+    },
+    { ...names, text: shown.text, summary },
+  );
+}
 
 /** By the subscription for the group that both people are in. Without previews it names nobody. */
 export function directPush(
@@ -45,12 +66,13 @@ export function directPush(
 
 export function declarativePush(
   { navigate, notice, previews, tag }: Subscription,
-  { author, groupName, isDirect = false, text }: PushedMessage,
+  { author, groupName, isDirect = false, summary, text }: PushedMessage,
 ): Uint8Array {
   const line = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
   const words = plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim();
   const preview = words === '' ? notice : bidiIsolate(words);
-  const body = previews ? `${isDirect ? '' : `${line(author)}: `}${preview}` : notice;
+  const newest = isDirect ? preview : `${line(author)}: ${preview}`;
+  const body = previews ? [summary ?? [], newest].flat().join('\n') : notice;
   const title = line(isDirect ? author : groupName) || 'Lockstep';
   const notification = { title, body, navigate, tag };
   return encodeUtf8(JSON.stringify({ web_push: 8030, notification }));

@@ -1,4 +1,4 @@
-/** What a browser tells the members' computers, sealed: where to push, and what its user wants to hear of. */
+/** What a browser tells the other members, sealed: where to push, and what its user wants to hear of. */
 import * as v from 'valibot';
 import type { PeerKey } from '../model.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -33,6 +33,9 @@ const subscription = v.object({
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),
+  /** “# new messages” and “You are in!”, likewise. Older pages name neither. */
+  several: v.optional(text(64)),
+  admitted: v.optional(text(64)),
   /** What another person has done about a direct chat, in the user's language. Older pages name none. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
 });

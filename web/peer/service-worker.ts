@@ -60,7 +60,7 @@ async function serve(url: string): Promise<Response> {
   return response;
 }
 
-/** The `notification` of a declarative push (shared/push/notification.ts), which a member's computer has written. */
+/** The `notification` of a declarative push (shared/push/notification.ts), which a member has written. */
 function notificationIn(data: PushMessageData | null): Partial<Record<string, unknown>> {
   try {
     return { ...(data?.json() as { notification?: object } | undefined)?.notification };

@@ -2,6 +2,7 @@
  * The composition root of one peer. Components are created in dependency order, and each calls only those above it. What flows
  * back goes through handlers, which are not called before the assembly is complete.
  */
+import { pushTransport } from '#platform/push';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { PeerEvent } from '../../../shared/model.ts';
 import { FileSharing } from '../files/file-sharing.ts';
@@ -268,7 +269,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     status,
     store,
     join: (learned) => startup.joinByMail(learned),
-    notifyAdmitted: (subscription) => void push.notifyAdmitted(subscription),
+    onReadMark: (who, readTo) => push.onReceipt(who, readTo),
+    openRinging: (roster, state) => push.openRinging(roster, state),
   });
   const push: Push = new Push({
     core,
@@ -282,6 +284,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     outbox,
     presence,
     status,
+    transport: options.pushTransport === undefined ? pushTransport() : options.pushTransport,
   });
   const staysReadable = options.staysReadable === true;
   const shutdown = new Shutdown({

@@ -2,7 +2,8 @@
  * A joining peer's request in the mailbox. Its tag and its key derive from the group's id and the invite's public key, which
  * the members and the holders of the link both know.
  *
- *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings · padding)
+ *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
+ *                   signed subscriptions · padding)
  */
 import { GREETINGS_BYTES_MAX } from '../../../shared/mailbox/early-message.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
@@ -11,6 +12,12 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import {
+  readSubscriptions,
+  type SignedSubscription,
+  subscriptionsWithin,
+  writeSubscriptions,
+} from '../../../shared/push/section.ts';
 import {
   decodeSubscription,
   encodeSubscription,
@@ -41,7 +48,9 @@ export interface JoinRequest {
   readonly admission: Admission;
   readonly keys: MailKeys;
   readonly isLearner: boolean;
-  /** Where a browser wants to be told of its admission. */
+  /** With this, every member can ring the browser from its admission on. */
+  readonly signed?: SignedSubscription | undefined;
+  /** What older apps write and read in place of that. It serves only to ring for the admission. */
   readonly subscription?: Subscription | undefined;
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];
@@ -81,7 +90,7 @@ export function banTagOf(group: Uint8Array): string {
 }
 
 export function sealJoinRequest(
-  { admission, greetings, isLearner, keys, subscription }: JoinRequest,
+  { admission, greetings, isLearner, keys, signed, subscription }: JoinRequest,
   key: Uint8Array,
 ): Uint8Array {
   const w = new ByteWriter();
@@ -94,6 +103,10 @@ export function sealJoinRequest(
   if (fits) w.bytes(encoded);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
+  writeSubscriptions(
+    w,
+    subscriptionsWithin(REQUEST_BYTES - w.peek().length - 1, signed ? [signed] : []),
+  );
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   return sealWithKey(key, padded);
@@ -107,10 +120,11 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const [admission, keys, isLearner] = [readAdmission(r), readMailKeys(r), r.flag()];
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.who) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
+  const signed = readSubscriptions(r).find(({ owner }) => owner === admission.who);
   if (r.error !== null || keys.member.key !== admission.who) return null;
   if (greetings.some(({ author, body }) => author !== admission.who || body[0] !== TEXT))
     return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
-    ? { admission, greetings, isLearner, keys, subscription }
+    ? { admission, greetings, isLearner, keys, signed, subscription }
     : null;
 }

@@ -135,14 +135,18 @@ export class LetterComposer {
   /** Asks the state machine what to post, and reads the entries that it wants to see. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<Situation, 'isFlushing' | 'relays'>,
+    given: Pick<Situation, 'hasUnclaimed' | 'isFlushing' | 'relays'>,
   ): Promise<Decision> {
     const { detached, roster, state, store } = this.#deps;
     const heads = (pending.length === 0 ? [] : roster.absent)
       .flatMap(({ member }) => state.data.members[member.key]?.heads ?? [])
       .flatMap(({ first, last }) => [last, first ?? last]);
     const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));
-    const overhead = LETTER_OVERHEAD + encodeLetter(blank).length + RUN_OVERHEAD;
+    const overhead =
+      LETTER_OVERHEAD +
+      encodeLetter(blank).length +
+      RUN_OVERHEAD +
+      PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
     const { hasQuorum, isPoster, view } = roster;
@@ -191,7 +195,9 @@ export class LetterComposer {
 }
 
 /** A run's position and hash, its checkpoint, and the counts. */
-const RUN_OVERHEAD = 256;
+const RUN_OVERHEAD = 272;
+/** A push section may name each device as rung, and its subscription as held. */
+const PUSH_BYTES_EACH = 8;
 
 /**
  * The replica holds a deleted pending message whole until it is final. A letter must not carry its text again. An unsigned

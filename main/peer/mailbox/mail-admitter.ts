@@ -3,7 +3,6 @@ import { turnMsOf } from '../../../shared/mailbox/planner.ts';
 import { admitsByMail, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
-import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import {
@@ -47,7 +46,8 @@ export interface MailAdmitterDeps {
   readonly onBanned: () => void;
   /** A request was refused, because its invite has ended. */
   readonly onRefused: (admission: Admission) => void;
-  readonly notifyAdmitted: (subscription: Subscription) => void;
+  /** The request is of a device that is admitted, by this peer or before. */
+  readonly onAdmitted: (request: JoinRequest) => void;
 }
 
 type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly turnAt: number };
@@ -60,6 +60,7 @@ function merged(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
     ...newer,
     greetings,
     turnAt: Math.min(a.turnAt, b.turnAt),
+    signed: newer.signed ?? older.signed,
     subscription: newer.subscription ?? older.subscription,
   };
 }
@@ -139,14 +140,13 @@ export class MailAdmitter {
    * Resolves with the monotonic time of this device's turn for the next one, if it has to wait for that.
    */
   async admit(isFlushing: boolean): Promise<number | null> {
-    const { core, group, notifyAdmitted, onBanned, onRefused, outbox } = this.#deps;
+    const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return null;
     let nextTurnAt: number | null = null;
     this.#isAdmitting = true;
-    for (const { admission, greetings, isLearner, keys, subscription, turnAt } of [
-      ...this.#requests.values(),
-    ].sort((a, b) => a.createdAt - b.createdAt)) {
+    for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
+      const { admission, greetings, isLearner, keys, turnAt } = request;
       if (!isFlushing && turnAt > monotonicNow()) {
         nextTurnAt = turnAt;
         break;
@@ -163,11 +163,15 @@ export class MailAdmitter {
       this.#requests.delete(admission.who);
       if (verdict === 'refused') {
         // An earlier request of this peer may have admitted it.
-        if (group.roster?.admittedDevices.has(admission.who) === true)
+        if (group.roster?.admittedDevices.has(admission.who) === true) {
           this.#takeGreetings(keys.member, greetings);
-        else onRefused(admission);
+          onAdmitted(request);
+        } else {
+          onRefused(admission);
+        }
         continue;
       }
+      onAdmitted(request);
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
       void outbox.sendSilently(
         admissionTypeOf(admission),
@@ -179,7 +183,6 @@ export class MailAdmitter {
       const isStored = await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
       if (!isStored) continue;
       this.#takeGreetings(keys.member, greetings);
-      if (subscription !== undefined) notifyAdmitted(subscription);
     }
     this.#isAdmitting = false;
     return nextTurnAt;

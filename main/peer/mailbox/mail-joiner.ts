@@ -2,7 +2,9 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
-import type { Subscription } from '../../../shared/push/subscription.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import type { SignedSubscription } from '../../../shared/push/section.ts';
+import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
@@ -34,7 +36,6 @@ export interface MailJoinerDeps {
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Relays;
   readonly state: MailStore;
-  readonly subscription: () => Subscription | undefined;
   readonly onChange: () => void;
 }
 
@@ -119,11 +120,13 @@ export class MailJoiner {
     const build = (): Promise<OutgoingItem> => {
       this.#waiting = null;
       records = greetings.sign(invite.origin ?? invite.group);
+      const signed = state.data.subscriptions[keys.identity.publicKey];
       const request = {
         admission: admissionFor(invite.ticket, keys.identity),
         keys: signedMailKeys(keys, network.member),
         isLearner: network.isLearner,
-        subscription: this.#deps.subscription(),
+        signed,
+        subscription: signed && admissionOnly(signed),
         greetings: records,
       };
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
@@ -144,6 +147,22 @@ export class MailJoiner {
       greetings.markPosted(records.length);
     onChange();
   }
+}
+
+/** The subscription as older apps read it in a join request. */
+function admissionOnly({ content, owner }: SignedSubscription): Subscription | undefined {
+  const subscription = decodeSubscription(encodeUtf8(content), owner);
+  if (subscription === null) return undefined;
+  const { admitted, navigate, notice, tag, target } = subscription;
+  return {
+    target,
+    navigate,
+    tag,
+    level: 'all',
+    muted: [],
+    previews: false,
+    notice: admitted ?? notice,
+  };
 }
 
 /** The group of a welcome whose sender proves, as in a handshake, an invite chain from the founder of the sought group. */

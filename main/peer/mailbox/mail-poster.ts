@@ -19,12 +19,15 @@ import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
 import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays.ts';
+import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 
 const PRIORITIES: Readonly<Record<Errand, PostPriority>> = {
   entries: 'text',
   messages: 'text',
   copy: 'text',
+  ring: 'text',
+  subscriptions: 'welcome',
   welcome: 'welcome',
   repair: 'welcome',
   receipt: 'receipt',
@@ -35,6 +38,7 @@ export interface MailPosterDeps {
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
   readonly relays: Relays;
+  readonly ringing: Ringing;
   readonly roster: MailRoster;
   readonly sealer: Sealer;
   readonly state: MailStore;
@@ -57,6 +61,7 @@ interface Outgoing {
   readonly fragments: readonly Uint8Array[];
   readonly devices: readonly MailDevice[];
   readonly tag: string | null;
+  readonly ring: () => void;
 }
 
 function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
@@ -158,11 +163,16 @@ export class MailPoster {
   }
 
   async #plan(): Promise<Planned | null> {
-    const { composer, roster, state, viewOf } = this.#deps;
+    const { composer, ringing, roster, state, viewOf } = this.#deps;
+    const hasUnclaimed = await ringing.hasUnclaimed();
     const snapshot = roster.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
     const relays = state.machine.relays.map(viewOf);
-    const job = await composer.decide(snapshot, { isFlushing: this.#flushes > 0, relays });
+    const job = await composer.decide(snapshot, {
+      hasUnclaimed,
+      isFlushing: this.#flushes > 0,
+      relays,
+    });
     if (this.#abort.signal.aborted) return null;
     if (job.kind !== 'wait') return { job, snapshot };
     this.#alarm.set(job.until);
@@ -198,12 +208,13 @@ export class MailPoster {
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
     state.changed();
     if (!isStored) return false;
+    outgoing.ring();
     onStored();
     return true;
   }
 
   async #prepare(relays: readonly string[]): Promise<Outgoing | null> {
-    const { keys, roster, state } = this.#deps;
+    const { keys, ringing, roster, state } = this.#deps;
     const planned = await this.#plan();
     if (planned === null || planned.job.relays.join() !== relays.join()) return null;
     const { job } = planned;
@@ -212,9 +223,15 @@ export class MailPoster {
       state.machine.pacing.failed(job.errand, monotonicNow());
       return null;
     }
+    const { claim, onStored: ring } = await ringing.claim(job, composed);
+    const push = {
+      ...claim,
+      ...state.machine.subscriptionsFor(job, now()),
+      canRing: ringing.canRing,
+    };
     const { sentAt, wantsRefill } = state.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
-    const letter = { ...composed, sentAt, receipt: { ...composed.receipt, wantsRefill } };
+    const letter = { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } };
     const addressed = roster.others.filter((one) => isAddressed(letter, one));
     // The other members open a welcome too, and so know what its recipient has.
     const devices = job.kind === 'welcome' ? roster.others : addressed;
@@ -222,7 +239,7 @@ export class MailPoster {
     if (box === undefined) return null;
     const tag = box === null ? null : welcomeTagOf(letter.group, box);
     const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
-    return { job, letter, devices, tag, fragments };
+    return { job, letter, devices, tag, fragments, ring };
   }
 
   #compose({ job, snapshot }: Planned): Promise<Letter | null> {

@@ -79,6 +79,7 @@ test.each([
     ...{
       access: { applyRemovals: nothing },
       detached: { flush: nothing },
+      onLetter: () => undefined,
       onReceipt: nothing,
       roster: { view: state.machine.group },
       state,

@@ -50,6 +50,8 @@ export interface MailReaderDeps {
   readonly roster: Pick<MailRoster, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
+  /** Called with each letter, in the turn in which its records are applied. */
+  readonly onLetter: (letter: Letter) => void;
   /** Called with each member's newest receipt. */
   readonly onReceipt: (from: PeerKey, receipt: Receipt) => void;
 }
@@ -163,7 +165,7 @@ export class MailReader {
 
   /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
   #noteLetter(letter: Letter, events: readonly string[]): void {
-    const { core, onReceipt, state } = this.#deps;
+    const { core, onLetter, onReceipt, state } = this.#deps;
     const { checkpoints, receipt, run, sender } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
@@ -171,6 +173,7 @@ export class MailReader {
     const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
     if (state.machine.read(letter, events, final, now())) onReceipt(sender.key, receipt);
     if (run !== null) this.#advanceSeen(run, final);
+    onLetter(letter);
   }
 
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */

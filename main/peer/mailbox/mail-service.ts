@@ -3,6 +3,7 @@
  * It is loaded, with its cryptography, only once a group uses the mailbox.
  */
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -46,6 +47,8 @@ import { RefusalNotices } from './refusal-notice.ts';
 import type { RelayItem, Relays } from '../network/nostr-relays.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
+import type { Ringing } from './ringing.ts';
+import { SubscriptionStore } from './subscription-store.ts';
 import { WelcomeSightings } from './welcome-sightings.ts';
 import { composeWelcome } from './welcome.ts';
 
@@ -74,16 +77,17 @@ export interface MailServiceDeps {
   readonly store: LogStore;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: Group) => Promise<void>;
-  /** Tells a browser that this peer has admitted it by mail. */
-  readonly notifyAdmitted: (subscription: Subscription) => void;
+  /** Takes a member's read mark from its receipt. */
+  readonly onReadMark: (who: PeerKey, readTo: Seq) => void;
 }
 
 export interface MailServiceOwner {
   readonly relays: Relays;
   readonly roster: MailRoster;
   readonly state: MailStore;
-  /** The push subscription for this peer's join request. */
-  readonly subscription: () => Subscription | undefined;
+  readonly ringing: Ringing;
+  /** This device's push subscription; undefined until the page has looked. */
+  readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
   readonly onChange: () => void;
   /** The backlog of the start has been applied. */
@@ -97,6 +101,7 @@ export class MailService {
   readonly #sealer: Sealer;
   readonly #assembler = new LetterAssembler();
   readonly #subscription: MailSubscription;
+  readonly #pushSubscriptions: SubscriptionStore;
   readonly #reader: MailReader;
   readonly #poster: MailPoster;
   readonly #admitter: MailAdmitter;
@@ -111,6 +116,7 @@ export class MailService {
   /** Until when the current backlog is collected; null while none is. */
   #collectUntil: number | null = monotonicNow() + BACKLOG_MS;
   #refreshing: Promise<void> = Promise.resolve();
+  #hasUnapplied = false;
   #hasPublishedKeys = false;
   #isClosed = false;
   /** The members that the replica has been told of. */
@@ -119,25 +125,16 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const { access, core, detached, forkOffers, group, identity, invite, members } = deps;
-    const { network, notifyAdmitted, outbox, presence, store } = deps;
-    const { onChange, relays, roster, state, subscription } = owner;
+    const { core, forkOffers, group, identity, invite, members } = deps;
+    const { network, onReadMark, outbox, presence } = deps;
+    const { onChange, relays, ringing, roster, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
+    this.#pushSubscriptions = new SubscriptionStore({ group, identity, members, state });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
     const readTo = (): Seq => presence?.readTo() ?? 0;
-    const composer = new LetterComposer({
-      core,
-      detached,
-      group,
-      identity,
-      network,
-      readTo,
-      roster,
-      state,
-      store,
-    });
+    const composer = new LetterComposer({ ...deps, readTo, roster, state });
     this.#subscription = new MailSubscription({
       machine: state.machine,
       relays,
@@ -145,16 +142,15 @@ export class MailService {
       onChange: () => this.wake(),
     });
     this.#reader = new MailReader({
-      access,
-      core,
-      detached,
-      forkOffers,
-      group,
-      members,
+      ...deps,
       roster,
       state,
-      store,
+      onLetter: (letter) => {
+        this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
+        ringing.read(letter);
+      },
       onReceipt: (from, { readTo: seq }) => {
+        onReadMark(from, seq);
         if (seq > 0) presence?.seen(from, { kind: 'has-read', seq });
       },
     });
@@ -162,11 +158,12 @@ export class MailService {
       composer,
       keys,
       relays,
+      ringing,
       roster,
       sealer,
       state,
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
-      viewOf: (relay) => this.#subscription.viewOf(relay),
+      viewOf: (relay) => this.#viewOf(relay),
       onStored: () => this.#signalling?.noteActivity(),
       onChange,
     });
@@ -185,20 +182,30 @@ export class MailService {
     this.#admitter = new MailAdmitter({
       core,
       group,
-      notifyAdmitted,
       outbox,
       roster,
       sealer,
+      onAdmitted: ({ admission, signed, subscription }) => {
+        if (signed !== undefined) this.#pushSubscriptions.merge([signed]);
+        else if (subscription !== undefined) ringing.admitted(admission.who, subscription);
+      },
       onBanned: () => this.#bans.post(),
       onRefused: (admission) => this.#refusals.add(admission),
     });
     this.#signalling = this.#plugSignalling();
-    const joining = { keys, network, relays, state, subscription, onChange };
+    const joining = { keys, network, relays, state, onChange };
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
+    this.renewSubscription();
     this.wake();
+  }
+
+  /** A relay counts as read only once its mail is applied: that mail may meet the need that a post is planned for. */
+  #viewOf(relay: string): RelayView {
+    const view = this.#subscription.viewOf(relay);
+    return view.state === 'read' && this.#hasUnapplied ? { ...view, state: 'unread' } : view;
   }
 
   #plugSignalling(): MailSignalling | null {
@@ -216,10 +223,6 @@ export class MailService {
     return this.#subscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
-  get isFetching(): boolean {
-    return !this.#subscription.isSynced;
-  }
-
   /** See `MailboxStatus.isUnanswered`. */
   get isUnanswered(): boolean {
     return this.#joiner?.isUnanswered === true;
@@ -228,6 +231,14 @@ export class MailService {
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
+  }
+
+  /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */
+  renewSubscription(): void {
+    const subscription = this.#owner.subscription();
+    if (subscription === undefined || !this.#pushSubscriptions.setOwn(subscription)) return;
+    this.repostJoinRequest();
+    this.wake();
   }
 
   /** Does nothing unless this peer is joining. */
@@ -243,7 +254,9 @@ export class MailService {
     this.#deps.core.drain();
     await this.#joiner?.flush();
     await this.#refresh(true);
-    await this.#poster.flush();
+    // A post may wait for the rate limit until the caller gives up.
+    await Promise.all([this.#owner.ringing.flush(), this.#poster.flush()]);
+    await this.#owner.ringing.flush();
     await this.#notices.flush();
   }
 
@@ -289,6 +302,7 @@ export class MailService {
   }
 
   #receive(item: RelayItem): void {
+    this.#hasUnapplied = true;
     this.wake();
     if (this.#admitter.receive(item) || this.#bans.receive(item)) return;
     if (this.#joiner?.receive(item) === true) return;
@@ -361,6 +375,7 @@ export class MailService {
       state.changed();
     }
     this.#welcomes.report(this.#subscription.isSynced);
+    this.#hasUnapplied = this.#inbox.length > 0;
     this.#bans.report();
     if (this.#deps.core.replica === null) {
       this.#joiner?.noteUnanswered(this.#subscription.isSynced);
@@ -417,6 +432,9 @@ export class MailService {
     this.#joiner?.close();
     this.#joiner = null;
     if (roster.relays.length === 0) return;
+    this.#pushSubscriptions.prune();
+    // A letter may have brought back a version that this device has lost.
+    this.renewSubscription();
     if (own !== null) state.data.joining = null;
     else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {
       this.#hasPublishedKeys = true;

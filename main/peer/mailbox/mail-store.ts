@@ -1,5 +1,5 @@
 /**
- * What the mailbox remembers of one group between runs, in `mailbox.json`. It holds ids, times and public keys, but no text.
+ * What the mailbox remembers of one group between runs, in `mailbox.json`. It holds ids, times and push subscriptions, but no text.
  * Losing it costs reposts and a longer first fetch, and no message.
  */
 import * as v from 'valibot';
@@ -50,6 +50,7 @@ const MEMBER = v.object({
   askedAt: zero,
   askedOn: v.optional(v.array(v.string()), []),
   isIn: v.optional(v.boolean()),
+  push: v.nullish(v.object({ canRing: v.boolean(), held: counts }), null),
   /** Older versions have this in place of `isIn`. */
   hasConnected: v.optional(v.boolean()),
 });
@@ -62,7 +63,7 @@ const DEPOSIT = v.object({
   from: v.nullable(count),
   to: counts,
   isWelcome: v.boolean(),
-  ids: v.array(id),
+  ids: v.array(v.string()),
   runs: v.array(v.tuple([count, count])),
 });
 
@@ -73,8 +74,20 @@ const CURSOR = v.object({
   newest: v.optional(v.record(v.string(), v.number()), {}),
 });
 
+const SUBSCRIPTION = v.object({
+  owner: key,
+  version: count,
+  content: v.string(),
+  signature: v.pipe(hex, v.length(128)),
+});
+
 /** See `MailState`. */
 const MACHINE = {
+  subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
+  ring: v.optional(v.object({ claimed: counts, since: count }), () => ({
+    claimed: [],
+    since: wallNow(),
+  })),
   cursors: v.record(v.string(), CURSOR),
   members: v.record(key, MEMBER),
   deposits: v.optional(v.array(DEPOSIT), []),
@@ -93,7 +106,7 @@ const STATE = v.object({
   isOut: v.boolean(),
   /** The last `MailboxOptions.choose` that was applied. */
   chosen: v.array(v.string()),
-  /** Everything below is about the group with this id, and is reset by a fork. */
+  /** Everything below is about the group with this id, and a fork resets all but the subscriptions. */
   group: hex,
   ...MACHINE,
   /** Older versions have no deposits, but the ids and seqs that were posted, with a time. */
@@ -122,12 +135,16 @@ const STATE = v.object({
 type Stored = v.InferOutput<typeof STATE>;
 export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
 
-function fresh(group: string, { chosen, isOut }: Pick<Stored, 'chosen' | 'isOut'>): MailData {
+function fresh(
+  group: string,
+  { chosen, isOut, subscriptions }: Pick<Stored, 'chosen' | 'isOut' | 'subscriptions'>,
+): MailData {
   return {
     isOut,
     chosen,
     group,
     ...freshState(wallNow()),
+    subscriptions,
     checkpoint: null,
     seen: 0,
     withoutQuorumSince: null,
@@ -184,7 +201,7 @@ export class MailStore {
     this.data =
       stored?.group === group
         ? migrated(stored)
-        : fresh(group, stored ?? { chosen: [], isOut: false });
+        : fresh(group, stored ?? { chosen: [], isOut: false, subscriptions: {} });
     this.machine = new MailMachine(this.data);
   }
 

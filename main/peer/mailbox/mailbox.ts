@@ -4,7 +4,7 @@
  */
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
-import type { Head } from '../../../shared/mailbox/letter.ts';
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { Claims } from '../../../shared/mailbox/machine.ts';
 import {
   BACKLOG_MS,
@@ -13,7 +13,7 @@ import {
   type RelayProbe,
   type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import type { PeerError, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -37,6 +37,7 @@ import { withTimeout } from '../with-timeout.ts';
 import { MailRoster } from './mail-roster.ts';
 import type { MailService, MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
+import type { OpenRinging } from './ringing.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_MS = 2_000;
@@ -44,6 +45,7 @@ const FLUSH_MS = 2_000;
 export interface MailboxDeps extends MailServiceDeps {
   readonly folder: string;
   readonly log: Logger;
+  readonly openRinging: OpenRinging;
   readonly options: MailboxOptions | null;
 }
 
@@ -55,7 +57,7 @@ export class Mailbox {
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
   #readTimer: Timer | null = null;
-  #subscription: Subscription | undefined;
+  #subscription: Subscription | null | undefined;
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #isClosed = false;
@@ -102,10 +104,10 @@ export class Mailbox {
     await this.#switch();
   }
 
-  /** Asks the computer that admits this peer by mail for one push. Not persisted. */
-  addToJoinRequest(subscription: Subscription): void {
+  /** See `Push.publish`. */
+  setSubscription(subscription: Subscription | null): void {
     this.#subscription = subscription;
-    this.#service?.repostJoinRequest();
+    this.#service?.renewSubscription();
   }
 
   /** The user has written an early message. It goes out with the join request if it fits. */
@@ -147,19 +149,22 @@ export class Mailbox {
     return ownDirectory(this.#deps, { commit: log.commitIndex, pending });
   }
 
-  /** How far a member has the log, as far as the mailbox knows. */
-  confirmedBy(key: PeerKey): Seq {
-    return this.#state?.data.members[key]?.seen ?? 0;
+  /** Whether a device's mail shows that its app takes push subscriptions from letters. */
+  readsSubscriptions(key: PeerKey): boolean {
+    const data = this.#state?.data;
+    return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
-  /** The pending records that a member holds, by its newest receipt. */
-  headsOf(key: PeerKey): readonly Head[] {
-    return this.#state?.data.members[key]?.heads ?? [];
-  }
-
-  /** Whether a relay has yet to deliver its stored mail. */
-  get isFetching(): boolean {
-    return this.#service?.isFetching === true;
+  /** Whether a browser can't ring, by its HELLO or else by its newest letter. */
+  get #phonesNeedComputer(): boolean {
+    const { members, status } = this.#deps;
+    const others = new Set(this.#roster.others.map(({ member }) => member.key));
+    return status.current().members.some(({ features = 0, key, learner }) => {
+      if (learner !== true || !others.has(key)) return false;
+      if (members.hasSaidLearner(key)) return !hasFeature(features, FEATURE.ringing);
+      const known = this.#state?.data.members[key];
+      return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
+    });
   }
 
   /** The user has read on, which the next receipt tells. */
@@ -340,13 +345,15 @@ export class Mailbox {
   }
 
   async #start(state: MailStore): Promise<void> {
-    const [{ MailService }, relays] = await Promise.all([
+    const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'it takes part').relays(),
+      this.#deps.openRinging(this.#roster, state),
     ]);
     if (this.#isClosed) return;
     const owner = {
       relays,
+      ringing,
       roster: this.#roster,
       state,
       subscription: () => this.#subscription,
@@ -412,6 +419,7 @@ export class Mailbox {
       relays: this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [],
       unreachable: this.#roster.unreachable,
       unposted: this.#takesPart ? unposted : 0,
+      ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(service?.isUnanswered === true && { isUnanswered: true }),

@@ -27,6 +27,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
+import type { PushTransport } from '../../../shared/push/transport.ts';
 import { type Invitation, parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import { parseJoinCode } from '../keys/join-code.ts';
 import type { Logger } from '../logger.ts';
@@ -112,6 +113,8 @@ export interface PeerOptions {
   readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without it this peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
+  /** The platform's if left out. With null this peer rings no phone, and leaves that to the others. */
+  readonly pushTransport?: PushTransport | null;
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
   readonly webRtc?: WebRtcOptions | null;
   readonly log: Logger;

@@ -1,24 +1,5 @@
-/** A Web Push client (RFC 8030), imported as `#platform/push`. */
-import type { PushTarget } from '../../../shared/push/subscription.ts';
+/** The host's own way to the push services, imported as `#platform/push`. */
+import type { PushTransport } from '../../../shared/push/transport.ts';
 
-export interface PushRequest {
-  readonly target: PushTarget;
-  /** Not yet encrypted. */
-  readonly payload: Uint8Array;
-  /** At most 32 characters of base64url. The push service keeps only the newest undelivered push of a topic. */
-  readonly topic: string;
-  /** The address of the subscriber's page. Its origin is the contact that push services demand. */
-  readonly page: string;
-}
-
-/**
- * `gone`: the subscription has ended. `forbidden`: this computer does not contact that endpoint, or the keys are
- * invalid. `failed`: a later try may work.
- */
-export type PushOutcome = 'sent' | 'gone' | 'forbidden' | 'failed';
-
-/** Never rejects, and follows no redirect. */
-export type SendPush = (request: PushRequest) => Promise<PushOutcome>;
-
-/** Null in a browser, which push services refuse (CORS). */
-export declare const sendPush: SendPush | null;
+/** Null in a browser, which push services refuse (CORS), and with `LOCKSTEP_PUSH=off`. */
+export declare function pushTransport(): PushTransport | null;

@@ -1,50 +1,55 @@
 /** Web Push among real peers, with a test relay and a mock push service. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import { decodeSealedSubscription } from '../../../shared/record/push.ts';
-import { decodeRecord, PUSH } from '../../../shared/record/record.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { Person, quit } from '../mailbox/stories/testing/world.ts';
+import { letPass, Person, quit } from '../mailbox/stories/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../assembly/peer.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
 import { finalAt, linkOf, SILENT, startPeer, until, valueOf } from '../node/testing/peers.ts';
+import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 
 async function startGroup(presence?: PeerOptions['presence']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
-  const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
   onTestFinished(() => relay.close());
-  onTestFinished(() => pool.close());
-  const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
+  // Each peer has a rate limit of its own.
+  const relays = async () => {
+    const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
+    pools.push(pool);
+    return pool;
+  };
+  const pools = [];
+  onTestFinished(() => Promise.all(pools.map((pool) => pool.close())));
+  const mailbox = { relays, choose: [relay.url] };
   const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, presence });
   const ada = host.peer;
-  const join = async (id: number, learner: boolean) =>
-    (await startPeer(id, { invite: await linkOf(ada), learner, mailbox })).peer;
+  const folders = new Map([[ada, host.data]]);
+  const knows = (reader: Peer, phone: Peer) =>
+    subscriptionAt(folders.get(reader), phone.status().key) !== '';
+  const join = async (id: number, learner: boolean) => {
+    const { data, peer } = await startPeer(id, { invite: await linkOf(ada), learner, mailbox });
+    folders.set(peer, data);
+    return peer;
+  };
   const link = async (id: number, owner: Peer, learner: boolean) => {
     const deviceLink = valueOf(await owner.devices.makeInvite({ kind: 'link' })).link;
     return (await startPeer(id, { deviceLink, learner, mailbox })).peer;
   };
-  /** Resolves once the subscription is final. */
+  /** Resolves once Ada has the subscription. */
   const joinPhone = async (id: number, wishes: Partial<Subscription> = {}, owner?: Peer) =>
     subscribe(owner === undefined ? await join(id, true) : await link(id, owner, true), wishes);
   const subscribe = async (peer: Peer, wishes: Partial<Subscription> = {}) => {
     const target = await service.newTarget();
-    await peer.push.publish({
-      ...{ target, navigate: 'https://site.invalid/#group=g', tag: 'g', notice: 'New message' },
-      ...{ level: 'all', muted: [], previews: true, ...wishes },
-    });
-    await until(async () => expect(await recipientsOf(ada, peer)).toBeGreaterThan(0));
-    const bodies = () =>
-      service.received
-        .filter(({ endpoint }) => endpoint === target.endpoint)
-        .map(({ text }) => JSON.parse(text).notification.body.replace(/\p{Cf}/gu, ''));
+    await peer.push.publish(subscriptionOf(target, wishes));
+    await until(() => expect(knows(ada, peer)).toBe(true));
+    const bodies = () => ringsAt(service, target);
     return { peer, bodies, target };
   };
   return {
     ada,
     join,
-    link,
+    knows,
     joinPhone,
     person: (id: number, name: string) => new Person(id, name, [relay.url]),
     service,
@@ -53,18 +58,8 @@ async function startGroup(presence?: PeerOptions['presence']) {
   };
 }
 
-/** The number of computers in a phone's newest committed record. */
-async function recipientsOf(reader: Peer, phone: Peer): Promise<number> {
-  const { key } = phone.status();
-  const newest = (await reader.history.entries(1, reader.status().commit)).findLast(
-    ({ author, body, kind }) => kind === 'message' && author === key && body[0] === PUSH,
-  );
-  const record = newest && decodeRecord(newest.body);
-  return (record && decodeSealedSubscription(record.content))?.recipients.length ?? 0;
-}
-
 test('one of two computers notifies the closed pages that want to hear of a message', async () => {
-  const { ada, join, joinPhone, service } = await startGroup();
+  const { ada, join, joinPhone, knows, service } = await startGroup();
   const [closed, open, quiet, withdrawn, removed] = [
     await joinPhone(11),
     await joinPhone(12),
@@ -74,18 +69,16 @@ test('one of two computers notifies the closed pages that want to hear of a mess
   ] as const;
   const ben = await join(2, false);
   await until(async () => {
-    for (const { peer } of [closed, open, quiet, removed])
-      expect(await recipientsOf(ben, peer)).toBe(2);
+    for (const { peer } of [closed, open, quiet, removed]) expect(knows(ben, peer)).toBe(true);
   });
   await withdrawn.peer.push.publish(null);
-  await until(async () => expect(await recipientsOf(ben, withdrawn.peer)).toBe(0));
+  await until(async () => expect([ada, ben].some((one) => knows(one, withdrawn.peer))).toBe(false));
   await Promise.all([closed, quiet, withdrawn, removed].map(({ peer }) => peer.close()));
   await finalAt(ben, ada.membership.removeMember({ who: removed.peer.status().key }));
 
   await finalAt(ben, ada.messages.sendMessage('Who brings bread?'));
   await until(() => expect(closed.bodies()).toEqual(['Ada: Who brings bread?']));
   await ada.messages.sendMessage('You, @peer_13?');
-  // Its grace ends after that of the first message on both computers.
   await until(() => expect(quiet.bodies()).toEqual(['Ada: You, @peer_13?']));
   expect(service.statuses).toEqual([201, 201]);
   const log = await ada.history.entries(1, ada.status().commit);
@@ -110,7 +103,7 @@ test('nothing is pushed while the mailbox is switched off', async () => {
   await finalAt(off.ada, off.ada.mailbox.chooseRelays({ relays: [] }));
   await finalAt(off.ada, off.ada.messages.sendMessage('Unheard'));
   await finalAt(off.ada, off.ada.messages.sendMessage('Still unheard'));
-  // Its grace ends after that of the other group's messages.
+  // It is posted after the other group's messages.
   await on.ada.messages.sendMessage('Heard');
   await until(() => expect(rung.bodies()).toEqual(['Ada: Heard']));
   expect(off.service.statuses).toEqual([]);
@@ -131,7 +124,7 @@ test('a restarted computer without a quorum still notifies', async () => {
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let readHere = 0;
   const presence = { readTo: () => 0, readHere: () => readHere, seen: () => {} };
-  const { ada, join, joinPhone, service } = await startGroup(presence);
+  const { ada, join, joinPhone, knows, service } = await startGroup(presence);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [
     await joinPhone(11, {}, ada),
@@ -139,7 +132,7 @@ test('a phone stays silent if its person has read the message on another device,
     await joinPhone(13, {}, cleo),
   ];
   await until(async () => {
-    for (const { peer } of phones) expect(await recipientsOf(ben, peer)).toBe(3);
+    for (const { peer } of phones) expect(knows(ben, peer)).toBe(true);
   });
   await Promise.all(phones.map(({ peer }) => peer.close()));
   await finalAt(ada, ben.messages.sendMessage('Who brings bread?'));
@@ -150,7 +143,7 @@ test('a phone stays silent if its person has read the message on another device,
   expect(service.statuses).toEqual([201]);
 });
 
-test('a computer that catches up pushes once, and not what a phone has or another computer wrote', async () => {
+test('a computer that catches up pushes once, and not what a phone has or another computer has rung for', async () => {
   const { ada, joinPhone, person, restart, service, subscribe } = await startGroup();
   const [ben, lena, mia] = [person(1, 'Ben'), person(11, 'Lena'), person(12, 'Mia')];
   const computer = await ben.start({ invite: await linkOf(ada) });
@@ -159,7 +152,8 @@ test('a computer that catches up pushes once, and not what a phone has or anothe
   const sleeper = await joinPhone(13);
   const peers = [ada, computer, writer, reader.peer, sleeper.peer];
   await until(async () => {
-    for (const { peer } of [reader, sleeper]) expect(await recipientsOf(ada, peer)).toBe(2);
+    for (const { peer } of [reader, sleeper])
+      expect(subscriptionAt(ben.data, peer.status().key)).not.toBe('');
     for (const peer of peers)
       expect(peer.status()).toMatchObject({
         commit: ada.status().commit,
@@ -172,13 +166,17 @@ test('a computer that catches up pushes once, and not what a phone has or anothe
     for (const text of texts) valueOf(await peer.messages.sendMessage(text));
     await quit(peer);
   };
-  await write(await lena.startAndRead({ learner: true }), ['One', 'Two', 'Three']);
-  // Only Ada's pushes are counted, however long Ben takes to quit.
-  vi.stubEnv('LOCKSTEP_PUSH', 'off');
+  const withoutForwarder = { learner: true, pushTransport: null };
   await write(await ben.startAndRead(), ['From a computer']);
-  await quit(await mia.startAndRead({ learner: true }));
-  vi.stubEnv('LOCKSTEP_PUSH', service.origin);
-  await restart();
-  await until(() => expect(sleeper.bodies()).toEqual(['Lena: Three']));
-  expect([reader.bodies(), service.statuses]).toEqual([[], [201]]);
+  letPass(60_000);
+  await write(await lena.startAndRead(withoutForwarder), ['One', 'Two', 'Three']);
+  await quit(await mia.startAndRead(withoutForwarder));
+  const { peer: back } = await restart();
+  const first = 'Ben: From a computer';
+  await until(() => expect(sleeper.bodies()).toEqual([first, '3 new messages\nLena: Three']));
+  expect(back.status().mailbox.phonesNeedComputer).toBe(true);
+  await quit(back);
+  letPass(60_000);
+  await quit(await ben.startAndRead());
+  expect([reader.bodies(), service.statuses]).toEqual([[first], [201, 201, 201]]);
 });

@@ -20,7 +20,7 @@ import {
   isLinkOfOwnGroup,
 } from './invitation.ts';
 import { isSupported } from './is-supported.ts';
-import { CAN_NOTIFY, PageNotifications } from './notifications.ts';
+import { CAN_NOTIFY, FORWARDER, PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { PageLoading } from './page-loading.tsx';
 import { RetiredScreen } from './retired-screen.tsx';
@@ -94,6 +94,7 @@ function startWorker(
       language,
       records,
       relays,
+      forwarder: FORWARDER,
       notifies: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site,

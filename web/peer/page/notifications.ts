@@ -29,6 +29,10 @@ const STORAGE_KEY = `lockstep push ${PAGE}`;
 
 export const CAN_NOTIFY = 'serviceWorker' in navigator && 'Notification' in window;
 
+/** See `PageFacts.forwarder`. */
+export const FORWARDER =
+  document.querySelector<HTMLMetaElement>('meta[name=forwarder]')?.content ?? null;
+
 export const useNotificationState = create<NotificationState>(() => 'impossible');
 
 function stored(): Stored | null {

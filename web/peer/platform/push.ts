@@ -1,4 +1,6 @@
 /** Push services allow no requests from pages (CORS). */
-import type { SendPush } from '../../../main/peer/platform/push.ts';
+import type { PushTransport } from '../../../shared/push/transport.ts';
 
-export const sendPush: SendPush | null = null;
+export function pushTransport(): PushTransport | null {
+  return null;
+}

@@ -22,6 +22,7 @@ import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/peer/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
+import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { setAppLanguage, speakOfDevices, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
@@ -29,6 +30,7 @@ import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
+import { forwardingTransport } from './forwarding-transport.ts';
 import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
@@ -85,7 +87,7 @@ export class BrowserHost {
     this.#store = store;
     storage.tree.onUnsaved = () =>
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
-    this.#push = new PushSubscriptions(store, post);
+    this.#push = new PushSubscriptions(store, post, facts.forwarder !== null);
     speakOfDevices();
     const speak = (): void => setAppLanguage(store.settings().language, facts.language);
     speak();
@@ -202,7 +204,7 @@ export class BrowserHost {
   #openGroups(
     { retention, tree }: MountedStorage,
     room: DiskQuota,
-    { hasWebRtc, relays, site }: PageFacts,
+    { forwarder, hasWebRtc, relays, site }: PageFacts,
   ): Pick<WindowSessionOptions, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
@@ -212,6 +214,7 @@ export class BrowserHost {
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
+    const pushTransport = forwarder === null ? null : forwardingTransport(forwarder);
     const peers = new SuspendablePeers(async (options, onEvent) => {
       const directory = retention === 'membership' ? new KeptDirectory(tree, options.data) : null;
       await directory?.restore();
@@ -222,6 +225,8 @@ export class BrowserHost {
           room,
           mailbox,
           webRtc,
+          pushTransport,
+          ...(pushTransport === null && { features: OWN_FEATURES & ~(1 << FEATURE.ringing) }),
           ...(site !== null && !hasWebRtc && { createTransport: mailOnlyTransport }),
           learner: true,
           holdCatchUp: (progress) => this.#histories.hold(options.data, progress),
@@ -243,7 +248,8 @@ export class BrowserHost {
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
       isSelected: (group) => this.#session.selected === group,
-      show: ({ body, group, title }) => this.#post({ kind: 'notify', body, group, title }),
+      show: ({ body, group, message, title }) =>
+        this.#post({ kind: 'notify', body, group, message, title }),
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(log);

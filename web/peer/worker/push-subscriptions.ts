@@ -1,34 +1,35 @@
-/** Gives each group's peer the page's push subscription with the user's wishes for that group, and reports removals. */
+/** Gives each group's peer the page's push subscription with the user's choices for that group, and reports removals. */
 import type { GroupListener } from '../../../main/peer/groups/group-manager.ts';
 import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
+import { ringReachOf } from '../../../shared/push/reach.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import { groupFragment, type NotificationNews, type PushTargetMessage } from '../push-messages.ts';
 
 type Store = Pick<SettingsStore, 'folderOf' | 'group' | 'groups' | 'joins' | 'settings'>;
-type Subscriber = Pick<Peer, 'mailbox' | 'push'>;
 
 export class PushSubscriptions implements GroupListener {
   readonly #store: Store;
   readonly #post: (news: NotificationNews) => void;
+  readonly #hasForwarder: boolean;
   /** By data folder, each with the JSON of what it was last given. */
-  readonly #peers = new Map<string, { readonly peer: Subscriber; given: string }>();
+  readonly #peers = new Map<string, { readonly push: Peer['push']; given: string }>();
   readonly #reported = new Set<string>();
   /** Null until the page has looked: a subscription from the last visit must not be withdrawn meanwhile. */
   #page: PushTargetMessage | null = null;
 
-  constructor(store: Store, post: (news: NotificationNews) => void) {
+  constructor(store: Store, post: (news: NotificationNews) => void, hasForwarder: boolean) {
+    this.#hasForwarder = hasForwarder;
     this.#store = store;
     this.#post = post;
   }
 
-  attach(folder: string, peer: Subscriber): void {
-    this.#peers.set(folder, { peer, given: '' });
+  attach(folder: string, { push }: Peer): void {
+    this.#peers.set(folder, { push, given: '' });
     this.renew();
   }
 
@@ -37,20 +38,22 @@ export class PushSubscriptions implements GroupListener {
     this.renew();
   }
 
-  /** Whether the user expects notifications of this group that no computer can push. */
+  /** Whether the user expects notifications of this group that no member can push. */
   needsPage({ ref, status }: Pick<OpenGroup, 'ref' | 'status'>): boolean {
     const level = this.#store.group(ref)?.announced ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
     const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
-    const hasComputer = others.some(({ learner }) => learner !== true);
-    return others.length > 0 && !(this.#page.target !== null && usesMailbox(status) && hasComputer);
+    const canBeRung =
+      this.#page.target !== null && ringReachOf(status, this.#hasForwarder) !== 'never';
+    return others.length > 0 && !canBeRung;
   }
 
   renew(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();
-    for (const { announced, muted = [], mutedUntil, ref } of this.#store.groups()) {
+    for (const { ref } of [...this.#store.groups(), ...this.#store.joins()]) {
+      const { announced, muted = [], mutedUntil } = this.#store.group(ref) ?? {};
       const level = announced ?? notifications;
       const subscription: Subscription | null =
         target === null || level === 'off'
@@ -64,35 +67,18 @@ export class PushSubscriptions implements GroupListener {
               navigate: page + groupFragment(ref),
               tag: ref,
               notice: t.notifications.some(1),
+              several: t.notifications.some(2).replace('2', '#'),
+              admitted: t.joining.isIn,
               direct: t.direct.pushed,
             };
-      void this.#peerLacking(ref, subscription)?.push.publish(subscription);
+      const known = this.#peers.get(this.#store.folderOf(ref));
+      const given = JSON.stringify(subscription);
+      if (known === undefined || known.given === given) continue;
+      known.given = given;
+      void known.push.publish(subscription);
     }
     // Other holders of its invite can read a join request, so the key that it carried is replaced.
     this.#report(this.#store.groups().map(({ ref }) => `joined ${ref}`));
-    if (target === null || notifications === 'off') return;
-    for (const { ref } of this.#store.joins()) {
-      const subscription: Subscription = {
-        target,
-        level: 'all',
-        previews: false,
-        muted: [],
-        navigate: page + groupFragment(ref),
-        tag: ref,
-        notice: t.joining.isIn,
-      };
-      if (this.#store.group(ref) === null)
-        this.#peerLacking(ref, subscription)?.mailbox.addToJoinRequest(subscription);
-    }
-  }
-
-  /** The group's peer, unless this is what it was last given. */
-  #peerLacking(ref: GroupRef, subscription: Subscription | null): Subscriber | null {
-    const known = this.#peers.get(this.#store.folderOf(ref));
-    const given = JSON.stringify(subscription);
-    if (known === undefined || known.given === given) return null;
-    known.given = given;
-    return known.peer;
   }
 
   onGroupEvent(_ref: GroupRef, { kind, payload }: GroupEvent): void {

@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../../shared/assert.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import { PUSH } from '../../../../shared/record/record.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
 import { SILENT, until, valueOf } from '../../node/testing/peers.ts';
+import { subscriptionAt } from '../../push/testing/phones.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { RelaySupply } from '../mailbox/relay-supply.ts';
 import { invitersAt, meet, peerIn, writeTo } from './testing/chats.ts';
@@ -37,12 +37,10 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
     });
     if (page.name !== 'Invited') valueOf(await writeTo(page, 'Choir', 'Ada'));
   }
-  await until(async () => {
-    const log = await choir.history.entries(1, choir.status().commit);
-    const subscribers = new Set(
-      log.filter(({ body }) => body[0] === PUSH).map((one) => one.author),
-    );
-    expect([subscribers.size, invitersAt(ada).length]).toEqual([5, 4]);
+  const folder = ada.store.folderOf(ada.group('Choir').ref);
+  await until(() => {
+    const subscribers = pages.filter((page) => subscriptionAt(folder, page.status('Choir').key));
+    expect([subscribers.length, invitersAt(ada).length]).toEqual([5, 4]);
   });
   await Promise.all(pages.map((page) => page.quit()));
 

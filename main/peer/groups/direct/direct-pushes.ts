@@ -2,7 +2,7 @@
  * Web Push for a chat that one of its two people has not joined. A closed page neither hears of an invitation nor admits the
  * addressee, so it is notified by its subscription in the group that both are in.
  */
-import type { PeerKey } from '../../../../shared/model.ts';
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -20,7 +20,7 @@ export class DirectPushes {
     this.#settings = settings;
   }
 
-  notifyInvited(chat: Running, via: Running, devices: readonly PeerKey[]): void {
+  notifyInvited(chat: Running, via: Running, devices: readonly PeerKey[], note: MessageId): void {
     const isDue = (): boolean => {
       const now = runningOf(chat.group);
       return now !== null && stateOf(now) === 'offered';
@@ -28,7 +28,7 @@ export class DirectPushes {
     for (const device of devices) {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;
       this.#invitedAt.set(device, monotonicNow());
-      via.peer.push.notifyDirect(device, { news: { kind: 'invited', chat: chat.id }, isDue });
+      via.peer.push.notifyDirect(device, { news: { kind: 'invited', chat: chat.id }, note, isDue });
     }
   }
 

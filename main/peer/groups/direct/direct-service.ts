@@ -282,9 +282,10 @@ export class DirectService {
         .slice(0, INVITATION_ALIASES_MAX)
         .map(base64UrlOf);
       const proof = proveInvitation(chat, via);
-      if (await send(via, { kind: 'invitation', link, aliases, ...proof }, to)) {
+      const note = await send(via, { kind: 'invitation', link, aliases, ...proof }, to);
+      if (note !== null) {
         offer.told.push(...to);
-        this.#pushes.notifyInvited(chat, via, to);
+        this.#pushes.notifyInvited(chat, via, to, note);
       }
     }
     await sendFirstTexts(chat, via, offer);
@@ -331,7 +332,7 @@ export class DirectService {
     for (const [chat, { group, told }] of Object.entries(offers)) {
       const via = finder.groups.find(({ id }) => id === group);
       if (finder.listed(chat) !== null || via === undefined) continue;
-      if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told))) {
+      if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
         await this.#endOffer(chat, finder);
       }
     }
@@ -405,10 +406,10 @@ function aliasesFor(
     .map(({ peer }) => peer.direct.signAlias(chat, self));
 }
 
-async function send(
+function send(
   { peer }: Running,
   note: DirectNote,
   devices: readonly string[],
-): Promise<boolean> {
-  return (await writeNote(peer, 'direct', note, devices)) !== null;
+): Promise<string | null> {
+  return writeNote(peer, 'direct', note, devices);
 }

@@ -1,4 +1,5 @@
-/** Keeps a browser's PUSH record in line with its subscription and with the group's computers. */
+/** Keeps a browser's subscription in a PUSH record for the computers with an older app, which can't read it in letters. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
@@ -8,24 +9,26 @@ import { hmac, type Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import { MailRoster, type MailRosterDeps } from '../mailbox/mail-roster.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;
 
-export interface PushPublisherDeps extends MailRosterDeps {
+export interface LegacyPublisherDeps extends MailRosterDeps {
   readonly identity: Identity;
+  readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
   readonly outbox: Pick<Outbox, 'sendSilently'>;
 }
 
-export class PushPublisher {
-  readonly #deps: PushPublisherDeps;
+export class LegacyPublisher {
+  readonly #deps: LegacyPublisherDeps;
   readonly #roster: MailRoster;
   /** Encoded; null for none. */
   #wanted: Uint8Array | null = null;
   #isWriting = false;
 
-  constructor(deps: PushPublisherDeps) {
+  constructor(deps: LegacyPublisherDeps) {
     this.#deps = deps;
     this.#roster = new MailRoster(deps);
   }
@@ -37,11 +40,17 @@ export class PushPublisher {
 
   /** Writes a record unless the newest one is up to date. */
   reconcile(): void {
-    const { group, identity, members, status } = this.#deps;
+    const { group, identity, mailbox, members, status } = this.#deps;
     const [wanted, published] = [this.#wanted, members.push.all.get(group.self)];
     if (this.#isWriting || group.roster?.isMember(group.self) !== true) return;
+    const older = new Set(
+      membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),
+    );
     const computers = this.#roster.others
-      .filter(({ member }) => !members.isLearner(member.key))
+      .filter(
+        ({ member: { key } }) =>
+          older.has(key) && !members.isLearner(key) && !mailbox.readsSubscriptions(key),
+      )
       .slice(0, RECIPIENTS_MAX);
     if (wanted === null || computers.length === 0) {
       if (published !== undefined) void this.#write(null);

@@ -1,0 +1,30 @@
+/** What the mailbox asks of Web Push, which rings phones for the mail that is posted. */
+import type { Letter } from '../../../shared/mailbox/letter.ts';
+import type { Job } from '../../../shared/mailbox/planner.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import type { RingClaim } from '../../../shared/push/section.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { MailRoster } from './mail-roster.ts';
+import type { MailStore } from './mail-store.ts';
+
+export interface PendingClaim {
+  readonly claim: RingClaim;
+  /** Call it once the letter is on a relay. */
+  readonly onStored: () => void;
+}
+
+export interface Ringing {
+  readonly canRing: boolean;
+  /** Whether a letter is needed just to claim texts. */
+  readonly hasUnclaimed: () => Promise<boolean>;
+  /** For a letter that is about to be signed. */
+  readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
+  /** A member's letter has been applied. */
+  readonly read: (letter: Letter) => void;
+  /** This peer has admitted a browser whose join request has this subscription. */
+  readonly admitted: (device: PeerKey, subscription: Subscription) => void;
+  /** Resolves once the due pushes are sent. */
+  readonly flush: () => Promise<void>;
+}
+
+export type OpenRinging = (roster: MailRoster, state: MailStore) => Promise<Ringing>;

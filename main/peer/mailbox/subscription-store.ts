@@ -1,0 +1,65 @@
+/** Keeps each device's newest signed push subscription in the mailbox's state, from where letters pass it on. */
+import { DEVICES_MAX } from '../../../shared/mailbox/directory.ts';
+import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { type SignedSubscription, subscriptionSignedBytes } from '../../../shared/push/section.ts';
+import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import { bytesOfHex, hexOf } from '../bytes.ts';
+import { wallNow } from '../clock.ts';
+import { type Identity, verifySignature } from '../keys/identity.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { Members } from '../node/membership/members.ts';
+import type { MailStore } from './mail-store.ts';
+
+export interface SubscriptionStoreDeps {
+  readonly group: Pick<GroupState, 'roster'>;
+  readonly identity: Identity;
+  readonly members: Pick<Members, 'departed'>;
+  readonly state: Pick<MailStore, 'changed' | 'data'>;
+}
+
+export class SubscriptionStore {
+  readonly #deps: SubscriptionStoreDeps;
+
+  constructor(deps: SubscriptionStoreDeps) {
+    this.#deps = deps;
+  }
+
+  /** Signs a new version of this device's, unless the stored one is the same. Returns whether it did. */
+  setOwn(subscription: Subscription | null): boolean {
+    const { identity, state } = this.#deps;
+    const owner = identity.publicKey;
+    const before = state.data.subscriptions[owner];
+    const content = (subscription && decodeUtf8(encodeSubscription(subscription, owner))) ?? '';
+    if (content === (before?.content ?? '')) return false;
+    const unsigned = { owner, content, version: Math.max(wallNow(), (before?.version ?? 0) + 1) };
+    const signature = hexOf(identity.sign(subscriptionSignedBytes(unsigned)));
+    state.data.subscriptions[owner] = { ...unsigned, signature };
+    state.changed();
+    return true;
+  }
+
+  /** A subscription may arrive before its owner's admission, so those of strangers are kept while there is room. */
+  merge(received: readonly SignedSubscription[]): void {
+    const { group, state } = this.#deps;
+    const { subscriptions } = state.data;
+    for (const one of received) {
+      const { owner, signature, version } = one;
+      const hasRoom =
+        group.roster?.isMember(owner) === true || Object.keys(subscriptions).length < DEVICES_MAX;
+      if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
+      if (!verifySignature(owner, subscriptionSignedBytes(one), bytesOfHex(signature))) continue;
+      subscriptions[owner] = one;
+      state.changed();
+    }
+  }
+
+  /** Forgets the subscriptions of former members. */
+  prune(): void {
+    const { group, members, state } = this.#deps;
+    state.data.subscriptions = Object.fromEntries(
+      Object.entries(state.data.subscriptions).filter(
+        ([owner]) => group.roster?.removed.has(owner) !== true && !members.departed.has(owner),
+      ),
+    );
+  }
+}

@@ -1,0 +1,99 @@
+/** A seeded day of a club on real peers: phones that are never online together, and a laptop in the evening. */
+import { expect, test } from 'vitest';
+import { Random } from '../../../shared/random.ts';
+import { startForwarder } from '../../../web/forwarder/testing/start-forwarder.ts';
+import { forwardingTransport } from '../../../web/peer/worker/forwarding-transport.ts';
+import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
+import { letPass, namesAt, quit, World } from '../mailbox/stories/testing/world.ts';
+import { until, valueOf } from '../node/testing/peers.ts';
+import { openLocalStore } from '../storage/testing/local-store.ts';
+import { ringsAt, subscriptionOf } from './testing/phones.ts';
+
+/** `LOCKSTEP_DAY=30,100` runs the size of docs/figures.md. */
+const [PHONES, MESSAGES] = (process.env.LOCKSTEP_DAY ?? '8,20').split(',').map(Number);
+/** So many phones are never opened after their join request. */
+const SLEEPERS = 3;
+const QUICK = { openStore: openLocalStore };
+
+test(
+  'every phone rings once for each text after a silence, and for each mention',
+  { timeout: MESSAGES * 15_000 },
+  async () => {
+    const [random, world, service] = [
+      new Random(1),
+      await World.create(),
+      await MockPushService.start(),
+    ];
+    const forwarder = await startForwarder();
+    const laptop = world.person(100, 'Ada');
+    const founder = await laptop.start(QUICK);
+    await until(() => expect(founder.status().mailbox?.state).toBe('on'));
+    const { link: invite } = valueOf(
+      await founder.membership.makeInvite({ until: 0, uses: PHONES }),
+    );
+    await quit(founder);
+    const asPhone = {
+      ...QUICK,
+      invite,
+      learner: true,
+      pushTransport: forwardingTransport(forwarder.url),
+    };
+    const phones = [];
+    for (let id = 1; id <= PHONES; id++) {
+      const [person, target] = [world.person(id, `Phone${id}x`), await service.newTarget()];
+      const level = id % 4 === 0 ? 'calls' : 'all';
+      const asking = await person.start(asPhone);
+      await asking.push.publish(subscriptionOf(target, { level }));
+      await until(async () => {
+        await asking.mailbox.flush();
+        expect(asking.status().mailbox?.isRequestPosted).toBe(true);
+      });
+      await asking.leave();
+      const admitter = await laptop.startAndRead(QUICK);
+      await until(async () => {
+        await admitter.mailbox.flush();
+        expect(ringsAt(service, target)).toEqual(['You are in!']);
+      });
+      await quit(admitter);
+      phones.push({ person, target, level, due: ['You are in!'] });
+    }
+
+    const posted = world.watch();
+    for (let index = 0; index < MESSAGES; index++) {
+      const isAfterSilence = index === 0 || random.chance(0.6);
+      letPass(isAfterSilence ? 31_000 + random.below(1_800_000) : 0);
+      const writer = random.pick(phones.slice(0, -SLEEPERS));
+      const others = phones.filter((one) => one !== writer);
+      const mentioned = random.chance(0.2) ? random.pick(others) : null;
+      const text = `Text ${index}.${mentioned === null ? '' : ` @${mentioned.person.name}`}`;
+      const peer = await writer.person.startAndRead(asPhone);
+      await until(() => expect(namesAt(peer)).toHaveLength(PHONES + 1));
+      valueOf(await peer.messages.sendMessage(text));
+      await quit(peer);
+      for (const one of others)
+        if (one === mentioned || (isAfterSilence && one.level === 'all'))
+          one.due.push(`${writer.person.name}: ${text}`);
+      if (index >= 0.8 * MESSAGES && index < 0.9 * MESSAGES)
+        await quit(await laptop.startAndRead(QUICK));
+    }
+
+    const totals = () => {
+      const sum = { due: 0, rings: 0, missed: 0, doubled: 0, requests: forwarder.requests };
+      for (const { due, target } of phones) {
+        const rings = ringsAt(service, target).map((body) => body.split('\n').at(-1));
+        sum.due += due.length;
+        sum.rings += rings.length;
+        sum.missed += due.filter((one) => !rings.includes(one)).length;
+        sum.doubled += rings.length - new Set(rings).size;
+      }
+      return sum;
+    };
+    await until(() => expect(totals()).toMatchObject({ missed: 0, doubled: 0 }));
+    process.stdout.write(`${PHONES} phones, ${MESSAGES} messages: ${JSON.stringify(totals())}\n`);
+    // Only join requests and welcomes are tagged, and no phone has welcomed another again.
+    expect(posted().filter(({ tags }) => tags.some(([name]) => name !== 'expiration'))).toEqual([]);
+    expect(forwarder.requests).toBeLessThanOrEqual(MESSAGES);
+    for (const { due, target } of phones.filter(({ level }) => level === 'calls'))
+      expect(ringsAt(service, target)).toEqual(due);
+  },
+);

@@ -1,0 +1,102 @@
+/** The devices that this peer can ring: their subscriptions, whether they are online, and what they have. */
+import type { MailState } from '../../../shared/mailbox/state.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import type { Subscriber } from '../../../shared/push/ringer.ts';
+import type { SignedSubscription } from '../../../shared/push/section.ts';
+import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import type { SealedSubscription } from '../../../shared/record/push.ts';
+import type { Sealer } from '../mailbox/envelope.ts';
+import type { MailRoster, MailRosterDeps } from '../mailbox/mail-roster.ts';
+import type { PostedRecords } from './posted-records.ts';
+
+export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members' | 'status'> {
+  readonly mail: MailState;
+  /** How far a device's user has read, as far as this peer knows. */
+  readonly readBy: (device: PeerKey) => Seq;
+  readonly records: PostedRecords;
+  readonly roster: Pick<MailRoster, 'others'>;
+  readonly sealer: Pick<Sealer, 'open'>;
+}
+
+export class Subscribers {
+  /** The subscriptions in join requests. An older app's page has no other until it is opened again. */
+  readonly requested = new Map<PeerKey, Subscription>();
+  /** The subscriptions that their push service has ended, or that name none. */
+  readonly ended = new WeakSet<Subscription>();
+  readonly #deps: SubscribersDeps;
+  readonly #decoded = new WeakMap<SignedSubscription | SealedSubscription, Subscription | null>();
+
+  constructor(deps: SubscribersDeps) {
+    this.#deps = deps;
+  }
+
+  all(): readonly Subscriber[] {
+    return this.#deps.roster.others.flatMap(({ member: { key } }) => {
+      const subscription = this.#subscriptionOf(key);
+      return subscription === null || this.ended.has(subscription)
+        ? []
+        : this.#describe(key, subscription);
+    });
+  }
+
+  #subscriptionOf(key: PeerKey): Subscription | null {
+    const { mail, members } = this.#deps;
+    const source = mail.subscriptions[key] ?? members.push.all.get(key);
+    if (source === undefined) return this.requested.get(key) ?? null;
+    if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
+    return this.#decoded.get(source) ?? null;
+  }
+
+  #decode(source: SignedSubscription | SealedSubscription, key: PeerKey): Subscription | null {
+    if ('content' in source) return decodeSubscription(encodeUtf8(source.content), key);
+    const opened = this.#deps.sealer.open(source.envelope);
+    return opened.ok ? decodeSubscription(opened.value.content, key) : null;
+  }
+
+  #describe(key: PeerKey, subscription: Subscription): Subscriber {
+    const { group, mail, readBy, records, status } = this.#deps;
+    const person = group.personOf(key);
+    const siblings = group
+      .everyDeviceOf(key)
+      .filter((one) => one !== key && group.roster?.isMember(one));
+    const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
+    const { heads = [], seen = 0 } = mail.members[key] ?? {};
+    const knownTo = Math.max(commit, seen, ...siblings.map(readBy));
+    return {
+      key,
+      person,
+      subscription,
+      rungBy: key in mail.subscriptions ? 'claimant' : this.#elect(key, siblings),
+      isConnected: this.#isOnline(key),
+      isOnlineElsewhere: siblings.some((one) => one === group.self || this.#isOnline(one)),
+      knows: ({ author, id }) =>
+        id !== null &&
+        (group.personOf(author) === person ||
+          records.isCovered(
+            id,
+            knownTo,
+            heads.find((head) => head.author === author),
+          )),
+    };
+  }
+
+  /** The election of older apps: of the computers that are online together, the subscriber's own, and then the lowest key. */
+  #elect(key: PeerKey, siblings: readonly PeerKey[]): Subscriber['rungBy'] {
+    const { group, members } = this.#deps;
+    const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;
+    const isAhead = (one: PeerKey): boolean =>
+      rank(one) < rank(group.self) && members.mail.deviceOf(one) !== null && this.#isOnline(one);
+    return members.push.all.get(key)?.recipients.some(isAhead) === false
+      ? 'this-computer'
+      : 'another-computer';
+  }
+
+  #isOnline(key: PeerKey): boolean {
+    const { members, peers } = this.#deps.status.current();
+    return (
+      peers.some((peer) => peer.key === key && peer.connected && !peer.suspected) ||
+      members.some((member) => member.key === key && member.heard === true)
+    );
+  }
+}

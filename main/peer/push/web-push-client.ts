@@ -1,0 +1,136 @@
+/** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
+import { runtime } from '#platform/runtime';
+import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
+import { originOf } from '../../../shared/push/services.ts';
+import type { PushTarget } from '../../../shared/push/subscription.ts';
+import {
+  PUSHES_MAX,
+  type PushReply,
+  type PushStatus,
+  type PushTransport,
+  type SealedPush,
+} from '../../../shared/push/transport.ts';
+import { base64UrlOf } from '../bytes.ts';
+import { monotonicNow, wallNow } from '../clock.ts';
+import type { Logger } from '../logger.ts';
+import { encryptPush, vapidAuthorization } from './encryption.ts';
+
+export interface PushRequest {
+  readonly target: PushTarget;
+  /** Not yet encrypted. */
+  readonly payload: Uint8Array;
+  /** See {@link SealedPush.topic}. */
+  readonly topic: string;
+  /** The address of the subscriber's page. Its origin is the contact that push services demand. */
+  readonly page: string;
+}
+
+/**
+ * `gone`: the subscription has ended. `forbidden`: the transport does not contact that endpoint, or the keys are
+ * invalid. `failed`: a later try may work.
+ */
+export type PushOutcome = 'sent' | 'gone' | 'forbidden' | 'failed';
+
+/** Sealing one push takes milliseconds, so a batch yields to the heartbeats this often. */
+const SLICE_MS = 25;
+const HOUR_MS = 3_600_000;
+/** Half of what push services allow, which leaves room for a wrong clock. */
+const TOKEN_HOURS = 12;
+/** The services differ in how they refuse a token's expiry. */
+const TOKEN_REFUSALS = new Set<PushStatus | undefined>([400, 401, 403]);
+
+export class WebPushClient {
+  readonly #transport: PushTransport;
+  readonly #log: Logger;
+  /** All of them expire at `#expiry`. */
+  readonly #tokens = new Map<string, string>();
+  #expiry = 0;
+  #clockOffsetMs = 0;
+
+  constructor(transport: PushTransport, log: Logger) {
+    this.#transport = transport;
+    this.#log = log;
+  }
+
+  /** One outcome for each request. Never rejects. */
+  async send(requests: readonly PushRequest[]): Promise<readonly PushOutcome[]> {
+    const batches: Promise<readonly PushStatus[]>[] = [];
+    for (let at = 0; at < requests.length; at += PUSHES_MAX)
+      batches.push(this.#sendBatch(requests.slice(at, at + PUSHES_MAX)));
+    return (await Promise.all(batches)).flat().map((status) => {
+      const outcome = outcomeOf(status);
+      if (outcome !== 'sent') this.#log.info('push-not-sent', { outcome, status });
+      return outcome;
+    });
+  }
+
+  /** Tries refused pushes once more if this device's clock turns out to be wrong. */
+  async #sendBatch(requests: readonly PushRequest[]): Promise<readonly PushStatus[]> {
+    const usedOffsetMs = this.#clockOffsetMs;
+    const { serverTime, statuses } = await this.#post(requests);
+    const refused = requests.filter((_, at) => TOKEN_REFUSALS.has(statuses[at]));
+    const offsetMs = serverTime === null ? usedOffsetMs : serverTime - wallNow();
+    if (refused.length === 0 || Math.abs(offsetMs - usedOffsetMs) <= HOUR_MS) return statuses;
+    this.#clockOffsetMs = offsetMs;
+    const retried = [...(await this.#post(refused)).statuses];
+    return statuses.map((status) =>
+      TOKEN_REFUSALS.has(status) ? (retried.shift() ?? status) : status,
+    );
+  }
+
+  async #post(requests: readonly PushRequest[]): Promise<PushReply> {
+    const sealed = await this.#sealAll(requests);
+    const valid = sealed.filter((push) => push !== null);
+    const reply = valid.length > 0 ? await this.#transport(valid).catch(() => null) : null;
+    const answers = [...(reply?.statuses ?? [])];
+    return {
+      statuses: sealed.map((push) =>
+        push === null ? 'forbidden' : (answers.shift() ?? 'unreachable'),
+      ),
+      serverTime: reply?.serverTime ?? null,
+    };
+  }
+
+  async #sealAll(requests: readonly PushRequest[]): Promise<readonly (SealedPush | null)[]> {
+    const sealed: (SealedPush | null)[] = [];
+    let sliceEnd = monotonicNow() + SLICE_MS;
+    for (const request of requests) {
+      if (monotonicNow() > sliceEnd) {
+        await new Promise<void>((resolve) => runtime.setImmediate(resolve));
+        sliceEnd = monotonicNow() + SLICE_MS;
+      }
+      sealed.push(this.#seal(request));
+    }
+    return sealed;
+  }
+
+  /** Null if an address or a key is invalid, or the payload too long. */
+  #seal({ page, payload, target, topic }: PushRequest): SealedPush | null {
+    const { endpoint, vapidKey } = target;
+    const [audience, contact] = [originOf(endpoint), originOf(page)];
+    if (audience === null || contact === null || payload.length > PAYLOAD_BYTES_MAX) return null;
+    try {
+      const authorization = this.#tokenFor(vapidKey, audience, contact);
+      return { endpoint, authorization, topic, body: base64UrlOf(encryptPush(target, payload)) };
+    } catch {
+      return null;
+    }
+  }
+
+  /** Apple wants at most one new token an hour. With the expiry rounded, all senders of a subscription make the same one. */
+  #tokenFor(vapidKey: string, aud: string, sub: string): string {
+    const exp = (Math.floor((wallNow() + this.#clockOffsetMs) / HOUR_MS) + TOKEN_HOURS) * 3_600;
+    if (exp !== this.#expiry) this.#tokens.clear();
+    this.#expiry = exp;
+    const key = `${vapidKey} ${aud} ${sub}`;
+    const token = this.#tokens.get(key) ?? vapidAuthorization(vapidKey, { aud, exp, sub });
+    this.#tokens.set(key, token);
+    return token;
+  }
+}
+
+function outcomeOf(status: PushStatus): PushOutcome {
+  if (status === 'forbidden') return status;
+  if (status === 404 || status === 410) return 'gone';
+  return status !== 'unreachable' && status >= 200 && status < 300 ? 'sent' : 'failed';
+}

@@ -1,0 +1,67 @@
+/** Posts pushes. Another member has named each endpoint, so only the known push services are contacted. */
+import { lookup } from 'node:dns/promises';
+import { request as httpRequest, type RequestOptions } from 'node:http';
+import { request as httpsRequest } from 'node:https';
+import { verdictOn } from '../../../shared/push/services.ts';
+import {
+  PUSH_HEADERS,
+  type PushReply,
+  type PushStatus,
+  type SealedPush,
+} from '../../../shared/push/transport.ts';
+import { isPublicIpAddress } from '../../link-preview/ssrf-guard.ts';
+import { pinnedLookup } from '../websocket.ts';
+
+const TIMEOUT_MS = 15_000;
+
+interface Answer {
+  readonly status: PushStatus;
+  readonly date?: string | undefined;
+}
+
+/** `setting` is `LOCKSTEP_PUSH`. A push under way keeps the process alive. */
+export async function postPushes(
+  pushes: readonly SealedPush[],
+  setting: string,
+): Promise<PushReply> {
+  const answers = await Promise.all(
+    pushes.map((push) =>
+      postIfAllowed(push, setting).catch((): Answer => ({ status: 'unreachable' })),
+    ),
+  );
+  return {
+    statuses: answers.map(({ status }) => status),
+    serverTime: answers.map(({ date = '' }) => Date.parse(date)).find(Number.isFinite) ?? null,
+  };
+}
+
+async function postIfAllowed(push: SealedPush, setting: string): Promise<Answer> {
+  if (!URL.canParse(push.endpoint)) return { status: 'forbidden' };
+  const url = new URL(push.endpoint);
+  const verdict = verdictOn(url, setting);
+  if (verdict === 'forbidden') return { status: verdict };
+  if (verdict === 'own') return post(url, push, {});
+  const addresses = await lookup(url.hostname, { all: true });
+  // Not `forbidden`: a captive portal answers with a private address for a while.
+  if (addresses.length === 0 || !addresses.every(({ address }) => isPublicIpAddress(address)))
+    return { status: 'unreachable' };
+  return post(url, push, { lookup: pinnedLookup(addresses) });
+}
+
+function post(
+  url: URL,
+  { authorization, body, topic }: SealedPush,
+  options: RequestOptions,
+): Promise<Answer> {
+  const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
+  const headers = { ...PUSH_HEADERS, authorization, topic };
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  return new Promise((resolve, reject) => {
+    request(url, { ...options, method: 'POST', headers, agent: false, signal }, (response) => {
+      resolve({ status: response.statusCode ?? 'unreachable', date: response.headers.date });
+      response.destroy();
+    })
+      .on('error', reject)
+      .end(Buffer.from(body, 'base64url'));
+  });
+}

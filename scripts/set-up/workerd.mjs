@@ -1,0 +1,52 @@
+/** Cloudflare's runtime, in which the long suite runs the forwarder. It is large, so it lives in the user's cache. */
+import { existsSync } from 'node:fs';
+import { mkdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { cacheFolder, isWindows } from '../lib/paths.mjs';
+import { runNpm, tail } from '../lib/processes.mjs';
+import { Complaint, step } from '../lib/terminal.mjs';
+
+/** That of the wrangler in scripts/lib/build-forwarder.mjs. */
+const version = '1.20261208.1';
+const program = isWindows ? 'workerd.exe' : 'workerd';
+/** As the packages of the binaries are named. */
+const machine = `${isWindows ? 'windows' : process.platform}-${process.arch.replace('x64', '64')}`;
+
+/** Where it is, or will be; null if there is no build for this machine. */
+export function workerdExecutable() {
+  if (!/^(?:(?:linux|darwin)-(?:arm)?64|windows-64)$/.test(machine)) return null;
+  return join(cacheFolder(), `workerd-${version}`, program);
+}
+
+export function workerdIsMissing() {
+  const executable = workerdExecutable();
+  return executable !== null && !existsSync(executable);
+}
+
+/** The executable appears atomically. */
+export async function installWorkerd() {
+  const folder = join(cacheFolder(), `workerd-${version}`);
+  const work = join(folder, 'download');
+  await rm(work, { recursive: true, force: true });
+  await mkdir(work, { recursive: true });
+  await step(`Fetching workerd ${version} from npm`, async () => {
+    const args = [
+      '--prefix=.',
+      '--ignore-scripts',
+      '--include=optional',
+      '--no-audit',
+      '--no-fund',
+    ];
+    const { code, output } = await runNpm(['install', `workerd@${version}`, ...args], {
+      cwd: work,
+    });
+    const fetched = join(work, 'node_modules', '@cloudflare', `workerd-${machine}`, 'bin', program);
+    if (code !== 0 || !existsSync(fetched)) {
+      throw new Complaint(
+        `${tail(output)}\n\nnpm could not install workerd. Check the network, then run this again.`,
+      );
+    }
+    await rename(fetched, join(folder, program));
+  });
+  await rm(work, { recursive: true });
+}

@@ -1,0 +1,179 @@
+import { expect, test } from 'vitest';
+import { Ringer } from './ringer.ts';
+
+const START = 1_800_000_000_000;
+const MIA = 'a'.repeat(64);
+
+/** Ada and Ben, who read each other's letters at once, and Mia's closed page. */
+function group({ choices = {}, ...given } = {}) {
+  const now = { wall: START, monotonic: 0 };
+  const subscription = { level: 'all', muted: [], ...choices };
+  const mia = {
+    key: MIA,
+    person: MIA,
+    subscription,
+    rungBy: 'claimant',
+    knows: () => false,
+    ...given,
+  };
+  const states = [0, 1].map(() => ({ claimed: [], since: START }));
+  const peers = states.map((state) => new Ringer(state, () => [mia]));
+  const [rings, service] = [[], { isDown: false }];
+  const poll = () => {
+    for (const peer of peers) {
+      for (const ring of peer.takeDue(now, false)) {
+        rings.push(`${now.monotonic / 1_000} ${ring.shown.text} ×${ring.alerts.length}`);
+        if (service.isDown) peer.failed(ring, now);
+      }
+    }
+  };
+  const pass = (seconds) => {
+    for (let left = seconds; left > 0; left--) {
+      [now.wall, now.monotonic] = [now.wall + 1_000, now.monotonic + 1_000];
+      poll();
+    }
+  };
+  let serial = 0;
+  const hear = (text, part = {}) => {
+    const id = String(++serial).padStart(8, '0');
+    const alert = {
+      kind: 'text',
+      id,
+      text,
+      sentAt: now.wall,
+      topic: '',
+      mentioned: [],
+      isValid: () => true,
+      ...part,
+    };
+    for (const peer of peers) peer.hear([alert], now);
+    return alert;
+  };
+  const post = (poster, ids, scope) => {
+    const { claim, onStored } = poster.claim(ids, scope, now);
+    onStored(now);
+    for (const peer of peers) if (peer !== poster) peer.read(claim, now);
+    poll();
+    return claim;
+  };
+  const say = (poster, text, part) => post(poster, [hear(text, part).id], 'carried');
+  const [ada, ben] = peers;
+  return { ada, ben, hear, mia, now, pass, post, rings, say, service, states };
+}
+
+test('a conversation rings once in 30 seconds whoever writes, and once more after it', () => {
+  const { ada, ben, pass, rings, say } = group();
+  for (const [index, text] of ['a', 'b', 'c', 'd', 'e', 'f'].entries()) {
+    say(index % 2 === 0 ? ada : ben, text);
+    pass(10);
+  }
+  pass(21);
+  say(ada, 'after the silence');
+  pass(60);
+  expect(rings).toEqual(['0 a ×1', '30 d ×1', '80 f ×1', '81 after the silence ×1']);
+  expect([ada.isWaiting, ben.isWaiting]).toEqual([false, false]);
+});
+
+test.each([
+  [{}, ['0 plain ×1', '0 you ×2', '0 all ×1']],
+  [{ level: 'calls' }, ['0 you ×1', '0 all ×1']],
+  [{ muted: [''] }, ['0 you ×1', '0 all ×1']],
+  [{ mutedUntil: START + 1 }, []],
+])('mentions pass the throttle, with the choices %j', (choices, expected) => {
+  const { ada, ben, rings, say } = group({ choices });
+  say(ada, 'plain');
+  say(ben, 'another', { mentioned: ['cleo'] });
+  say(ben, 'you', { mentioned: [MIA] });
+  say(ada, 'all', { mentioned: [null] });
+  expect(rings).toEqual(expected);
+});
+
+test('texts that no letter has claimed ring once, and never by a repost or after a restart', () => {
+  const { ada, ben, hear, mia, now, pass, post, rings, states } = group();
+  const texts = [hear('one'), hear('two')];
+  const ids = texts.map(({ id }) => id);
+  expect(post(ada, ids, 'none').claimed).toEqual([]);
+  expect(ben.hasUnclaimed(now)).toBe(true);
+  post(ben, [], 'all');
+  pass(60);
+  expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], rung: [] });
+  const restarted = new Ringer(states[0], () => [mia]);
+  restarted.hear(texts, now);
+  expect([restarted.hasUnclaimed(now), rings]).toEqual([false, ['0 two ×2']]);
+});
+
+test('two letters that cross do not silence each other', () => {
+  const { ada, ben, hear, now, pass, rings } = group();
+  const [one, two] = [ada, ben].map((peer) => peer.claim([hear('hi').id], 'carried', now));
+  ada.read(two.claim, now);
+  ben.read(one.claim, now);
+  for (const { onStored } of [one, two]) onStored(now);
+  pass(1);
+  expect(rings).toHaveLength(2);
+});
+
+test.each([-3_600_000, 3_600_000])(
+  'a claim from a clock that is off by %i ms throttles nothing',
+  (offset) => {
+    const { ada, now, rings, say } = group();
+    ada.read({ at: START + offset, claimed: [], rung: [0xaaaaaaaa] }, now);
+    say(ada, 'hi');
+    expect(rings).toEqual(['0 hi ×1']);
+  },
+);
+
+test.each([
+  ['a page that was frozen', { isConnected: true }, { isConnected: false }, ['6 hi ×1']],
+  ['a page that stays connected', { isConnected: true }, {}, []],
+  [
+    'a page that confirms and closes',
+    { isConnected: true },
+    { isConnected: false, knows: () => true },
+    [],
+  ],
+  ['another device that shows it', { isOnlineElsewhere: true }, { knows: () => true }, []],
+  ['another device that nobody looks at', { isOnlineElsewhere: true }, {}, ['9 hi ×1']],
+])('%s', (_, before, after, expected) => {
+  const { ada, mia, pass, rings, say } = group(before);
+  say(ada, 'hi');
+  pass(5);
+  Object.assign(mia, after);
+  pass(60);
+  expect([rings, ada.isWaiting]).toEqual([expected, false]);
+});
+
+test('a text that is deleted while it waits gives way to the one before it', () => {
+  const { ada, pass, rings, say } = group();
+  let isValid = true;
+  for (const text of ['first', 'kept']) say(ada, text);
+  say(ada, 'deleted', { isValid: () => isValid });
+  isValid = false;
+  pass(60);
+  expect(rings).toEqual(['0 first ×1', '30 kept ×1']);
+});
+
+test('a push that fails is tried three more times', () => {
+  const { ada, pass, rings, say, service } = group();
+  service.isDown = true;
+  say(ada, 'hi');
+  pass(600);
+  expect(rings).toEqual([0, 3, 33, 153].map((at) => `${at} hi ×1`));
+});
+
+test('an alert for one device rings at once when the peer stops', () => {
+  const { ada, now } = group();
+  const alert = { kind: 'admission', id: '00000007', isValid: () => true };
+  ada.add(MIA, alert, now, 3_000);
+  expect([ada.takeDue(now, false).length, ada.takeDue(now, true).length]).toEqual([0, 1]);
+  expect(ada.isWaiting).toBe(false);
+});
+
+test.each([
+  ['this-computer', 1],
+  ['another-computer', 0],
+])('an older page that is rung by %s ignores claims', (rungBy, count) => {
+  const { ada, hear, now } = group({ rungBy });
+  hear('hi');
+  ada.read({ at: START, claimed: [1], rung: [] }, now);
+  expect(ada.takeDue(now, false)).toHaveLength(count);
+});

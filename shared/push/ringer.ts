@@ -1,0 +1,275 @@
+/**
+ * Who rings which phone, and when, as a state machine without I/O. **A peer rings for the texts that its letter is the first
+ * to claim,** once that letter is stored. The letter that first posts a text claims it. If its sender can't ring, the next peer
+ * that can claims the text in a letter of its own.
+ */
+import { recipientOf } from '../mailbox/letter.ts';
+import { DAY_MS, type Now, type RingState } from '../mailbox/state.ts';
+import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
+import { isMutedForNow, notifies } from '../mute.ts';
+import { type RingClaim, shortIdOf } from './section.ts';
+import type { Subscription } from './subscription.ts';
+
+/** After a ring, only mentions ring that device for this long. Other texts wait for the next ring, or for as long a silence. */
+const QUIET_MS = 30_000;
+/** A page that stays connected for this long has the text. One that has just been frozen looks connected for a while. */
+const CONNECTED_MS = 15_000;
+/** Time for a person to read a text on another device that is online. */
+const ELSEWHERE_MS = 9_000;
+/** The waits before the further tries of a push that has failed. */
+const RETRIES_MS = [3_000, 30_000, 120_000];
+/** Older texts never ring, since their claims may be forgotten. */
+const AGE_MS_MAX = 3 * DAY_MS;
+/** The same for the page of an older app, for which no claims are made. */
+const LEGACY_AGE_MS_MAX = 10 * 60_000;
+/** The most claims that are remembered, and the most texts that wait for one or for a ring. */
+const CLAIMS_MAX = 2_000;
+const TEXTS_MAX = 500;
+
+/** A step towards a direct chat, which has no subscription of its own until both people are in it. */
+export type DirectNews = { readonly chat: string } & (
+  | { readonly kind: 'invited' | 'accepted' }
+  | { readonly kind: 'answered'; readonly text: string }
+);
+
+/** A reason to ring. All but texts are for one device, and count as mentions. */
+export type Alert = {
+  /** Of the record that it is about; null if there is none that the device could have. */
+  readonly id: MessageId | null;
+  readonly author: PeerKey;
+  /** False once it is deleted or otherwise void. Asked last, since it may verify a signature. */
+  readonly isValid: () => boolean;
+} & (
+  | {
+      readonly kind: 'text';
+      readonly id: MessageId;
+      readonly sentAt: number;
+      readonly topic: TopicId;
+      text: string;
+      /** Whom it mentions or replies to; null stands for everybody. */
+      readonly mentioned: (PersonKey | null)[];
+    }
+  | { readonly kind: 'direct'; readonly news: DirectNews }
+  | { readonly kind: 'admission' }
+);
+
+export type TextAlert = Extract<Alert, { kind: 'text' }>;
+
+/** Another device with a subscription, at one moment. */
+export interface Subscriber {
+  readonly key: PeerKey;
+  readonly person: PersonKey;
+  readonly subscription: Subscription;
+  /** Only computers have the subscription of an older app's page. They elect one of them, which rings regardless of claims. */
+  readonly rungBy: 'claimant' | 'this-computer' | 'another-computer';
+  readonly isConnected: boolean;
+  /** Another device of the person is online. */
+  readonly isOnlineElsewhere: boolean;
+  /** Whether the device has stored the record, or its person has written or read it. */
+  readonly knows: (alert: Alert) => boolean;
+}
+
+export interface Ring {
+  readonly subscriber: Subscriber;
+  /** The newest mention, or else the newest alert. */
+  readonly shown: Alert;
+  readonly alerts: readonly Alert[];
+  readonly failures: number;
+}
+
+/** The alerts of one kind that wait to ring one device. Times are monotonic. */
+interface Batch {
+  readonly device: PeerKey;
+  readonly alerts: readonly Alert[];
+  readonly firstAt: number;
+  readonly lastAt: number;
+  readonly notBefore: number;
+  /** Each came within {@link QUIET_MS} of a ring. */
+  readonly isThrottled: boolean;
+  readonly failures: number;
+}
+
+function isMention(alert: Alert, { person }: Subscriber): boolean {
+  return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
+}
+
+/** The alerts that the reader's choices let through, and that are news to the reader. */
+function wantedBy(subscriber: Subscriber, alerts: readonly Alert[], wall: number): Alert[] {
+  const { knows, subscription } = subscriber;
+  if (isMutedForNow(subscription, wall)) return [];
+  return alerts.filter((alert) => {
+    const isTopicMuted = alert.kind === 'text' && subscription.muted.includes(alert.topic);
+    const level = isTopicMuted ? 'calls' : subscription.level;
+    return notifies(level, isMention(alert, subscriber)) && !knows(alert) && alert.isValid();
+  });
+}
+
+export class Ringer {
+  readonly #state: RingState;
+  readonly #subscribers: () => readonly Subscriber[];
+  #claimed: ReadonlySet<number>;
+  #unclaimed: readonly TextAlert[] = [];
+  /** By `recipientOf`: when any peer last rang the device. */
+  readonly #rungAt = new Map<number, number>();
+  /** By device and kind of alert. */
+  readonly #batches = new Map<string, Batch>();
+
+  /** Changes `state` in place, which the host persists. */
+  constructor(state: RingState, subscribers: () => readonly Subscriber[]) {
+    this.#state = state;
+    this.#subscribers = subscribers;
+    this.#claimed = new Set(state.claimed);
+  }
+
+  /** While true, the host polls {@link takeDue}. */
+  get isWaiting(): boolean {
+    return this.#batches.size > 0;
+  }
+
+  /** Takes each text once, from a letter that is read or about to be posted, before that letter's claim. */
+  hear(texts: readonly TextAlert[], now: Now): void {
+    // The clock has been set back.
+    if (this.#state.since > now.wall) this.#state.since = now.wall - QUIET_MS;
+    const oldest = Math.max(this.#state.since, now.wall - AGE_MS_MAX);
+    const fresh = texts.filter(({ id, sentAt }) => sentAt >= oldest && !this.#isClaimed(id));
+    this.#unclaimed = [...this.#unclaimed, ...fresh].slice(-TEXTS_MAX);
+    const newest = fresh.filter(({ sentAt }) => sentAt > now.wall - LEGACY_AGE_MS_MAX);
+    if (newest.length === 0) return;
+    for (const { key } of this.#rungBy('this-computer'))
+      this.#enqueue(key, newest, now, { isThrottled: this.#isThrottled(key, now) });
+  }
+
+  /** Takes the claim of a letter that was read. */
+  read({ at, claimed, rung }: RingClaim, now: Now): void {
+    const age = now.wall - at;
+    for (const device of Math.abs(age) < QUIET_MS ? rung : [])
+      this.#rungAt.set(device, now.monotonic - Math.max(0, age));
+    if (this.#remember(claimed).length === 0 || !this.isWaiting) return;
+    // The claimant of the newest text rings after the silence.
+    for (const subscriber of this.#rungBy('claimant')) {
+      const key = `${subscriber.key} text`;
+      const batch = this.#batches.get(key);
+      if (batch?.isThrottled === true && !batch.alerts.some((one) => isMention(one, subscriber)))
+        this.#batches.delete(key);
+    }
+  }
+
+  /** Whether a phone should ring for a text that no letter has claimed. */
+  hasUnclaimed({ wall }: Now): boolean {
+    if (this.#unclaimed.length === 0) return false;
+    return this.#rungBy('claimant').some(
+      (one) => !one.isConnected && wantedBy(one, this.#unclaimed, wall).length > 0,
+    );
+  }
+
+  /** The claim for a letter with these records. `scope` says which of the unclaimed texts it takes. Two claims that cross both ring. */
+  claim(
+    records: readonly MessageId[],
+    scope: 'none' | 'carried' | 'all',
+    now: Now,
+  ): { readonly claim: RingClaim; readonly onStored: (storedAt: Now) => void } {
+    const texts = this.#unclaimed.filter(
+      ({ id }) => scope === 'all' || (scope === 'carried' && records.includes(id)),
+    );
+    const subscribers = this.#rungBy('claimant');
+    // Decided now: two letters that cross must not throttle each other.
+    const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
+    const ringsNow = (one: Subscriber): boolean =>
+      !one.isConnected &&
+      wantedBy(one, texts, now.wall).some((text) => isMention(text, one) || !throttled.has(one));
+    const ids = [...records.filter((id) => this.#isClaimed(id)), ...texts.map(({ id }) => id)];
+    const claimed = ids.map(shortIdOf);
+    const rung = subscribers.filter(ringsNow).map(({ key }) => recipientOf(key));
+    const onStored = (storedAt: Now): void => {
+      this.#remember(claimed);
+      for (const one of subscribers)
+        this.#enqueue(one.key, texts, storedAt, { isThrottled: throttled.has(one) });
+    };
+    return { claim: { at: now.wall, claimed, rung }, onStored };
+  }
+
+  /** For an alert that no other peer knows of, and that therefore needs no claim in a letter. */
+  add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
+    this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
+  }
+
+  /** The rings to send now. A peer that `isStopping` waits only for the silence, and for a connected page. */
+  takeDue(now: Now, isStopping: boolean): readonly Ring[] {
+    const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
+    const rings: Ring[] = [];
+    for (const [key, batch] of this.#batches) {
+      const { device, failures, firstAt, isThrottled, lastAt, notBefore } = batch;
+      const subscriber = subscribers.get(device);
+      const alerts = subscriber === undefined ? [] : wantedBy(subscriber, batch.alerts, now.wall);
+      const newest = alerts.at(-1);
+      if (subscriber === undefined || newest === undefined || subscriber.isConnected) {
+        if (newest === undefined || now.monotonic >= lastAt + CONNECTED_MS)
+          this.#batches.delete(key);
+        continue;
+      }
+      const mention = alerts.findLast((one) => isMention(one, subscriber));
+      const isTrailing = isThrottled && mention === undefined;
+      const dueAt = Math.max(notBefore, subscriber.isOnlineElsewhere ? firstAt + ELSEWHERE_MS : 0);
+      if (isTrailing ? now.monotonic < lastAt + QUIET_MS : now.monotonic < dueAt && !isStopping)
+        continue;
+      this.#batches.delete(key);
+      // The first text after a silence always rings, so a ring within the silence must not throttle it.
+      if (newest.kind === 'text' && !isTrailing) this.#rungAt.set(recipientOf(device), lastAt);
+      rings.push({ subscriber, shown: mention ?? newest, alerts, failures });
+    }
+    return rings;
+  }
+
+  /** A later try may work. */
+  failed({ alerts, failures, subscriber }: Ring, now: Now): void {
+    const waitMs = RETRIES_MS[failures];
+    this.#rungAt.delete(recipientOf(subscriber.key));
+    if (waitMs === undefined) return;
+    this.#enqueue(subscriber.key, alerts, now, {
+      notBefore: now.monotonic + waitMs,
+      failures: failures + 1,
+    });
+  }
+
+  #rungBy(ringer: Subscriber['rungBy']): readonly Subscriber[] {
+    return this.#subscribers().filter(({ rungBy }) => rungBy === ringer);
+  }
+
+  #isClaimed(id: MessageId): boolean {
+    return this.#claimed.has(shortIdOf(id));
+  }
+
+  #isThrottled(device: PeerKey, { monotonic }: Now): boolean {
+    return monotonic - (this.#rungAt.get(recipientOf(device)) ?? -Infinity) < QUIET_MS;
+  }
+
+  /** Returns the ids that were not claimed before. */
+  #remember(ids: readonly number[]): readonly number[] {
+    const added = ids.filter((id) => !this.#claimed.has(id));
+    if (added.length === 0) return added;
+    this.#state.claimed = [...this.#state.claimed, ...added].slice(-CLAIMS_MAX);
+    this.#claimed = new Set(this.#state.claimed);
+    this.#unclaimed = this.#unclaimed.filter(({ id }) => !this.#isClaimed(id));
+    return added;
+  }
+
+  #enqueue(
+    device: PeerKey,
+    alerts: readonly Alert[],
+    now: Now,
+    { failures = 0, isThrottled = false, notBefore = 0 }: Partial<Batch>,
+  ): void {
+    if (alerts[0] === undefined) return;
+    const key = `${device} ${alerts[0].kind}`;
+    const before = this.#batches.get(key);
+    this.#batches.set(key, {
+      device,
+      alerts: [...(before?.alerts ?? []), ...alerts].slice(-TEXTS_MAX),
+      firstAt: before?.firstAt ?? now.monotonic,
+      lastAt: now.monotonic,
+      notBefore,
+      isThrottled: isThrottled && before?.isThrottled !== false,
+      failures,
+    });
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * The part of a letter that is about Web Push. It follows the other fields, where older apps don't look.
+ *
+ *     can ring 1 · time 8 · claimed · rung · held · count 1 · signed subscription …
+ */
+import type { PeerKey } from '../model.ts';
+import type { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+
+/** Above the largest valid subscription. */
+const CONTENT_BYTES_MAX = 12 * 1024;
+/** Owner, version, length and signature. */
+const FRAMING_BYTES = 32 + 8 + 2 + 64;
+
+/** A device's push subscription, which any member may pass on. It holds a private key, so it only travels sealed. */
+export interface SignedSubscription {
+  readonly owner: PeerKey;
+  /** The highest one wins. */
+  readonly version: number;
+  /** The JSON of `encodeSubscription`; empty for a withdrawal. */
+  readonly content: string;
+  /** The owner's, over {@link subscriptionSignedBytes}; hex. */
+  readonly signature: string;
+}
+
+export interface RingClaim {
+  /** The sender's wall clock. */
+  readonly at: number;
+  /** The texts that the sender rings for, and those in the letter that a peer has rung for before; by {@link shortIdOf}. */
+  readonly claimed: readonly number[];
+  /** The devices that the sender rings now, by `recipientOf`. */
+  readonly rung: readonly number[];
+}
+
+export interface PushSection extends RingClaim {
+  /** False for a page without a forwarder. */
+  readonly canRing: boolean;
+  /** The subscriptions that the sender has, by the {@link shortIdOf} their {@link subscriptionIdOf}. */
+  readonly held: readonly number[];
+  readonly subscriptions: readonly SignedSubscription[];
+}
+
+/** Stands for a subscription where the mailbox tracks records by their ids. */
+export function subscriptionIdOf({ signature }: SignedSubscription): string {
+  return signature.slice(0, 16);
+}
+
+/** The last 32 bits of an id. */
+export function shortIdOf(id: string): number {
+  return Number.parseInt(id.slice(-8), 16);
+}
+
+/** The first subscriptions that fit. */
+export function subscriptionsWithin(
+  bytes: number,
+  all: readonly SignedSubscription[],
+): readonly SignedSubscription[] {
+  let used = 0;
+  return all.filter(({ content }) => (used += FRAMING_BYTES + encodeUtf8(content).length) <= bytes);
+}
+
+type Unsigned = Omit<SignedSubscription, 'signature'>;
+
+function writeUnsigned(w: ByteWriter, { content, owner, version }: Unsigned): void {
+  const bytes = encodeUtf8(content);
+  w.key(owner);
+  w.u53(version);
+  w.u16(bytes.length);
+  w.bytes(bytes);
+}
+
+export function subscriptionSignedBytes(subscription: Unsigned): Uint8Array {
+  const w = new ByteWriter();
+  w.bytes(encodeUtf8('lockstep subscription\0'));
+  writeUnsigned(w, subscription);
+  return w.take();
+}
+
+export function writeSubscriptions(w: ByteWriter, all: readonly SignedSubscription[]): void {
+  w.u8(all.length);
+  for (const subscription of all) {
+    writeUnsigned(w, subscription);
+    // A signature is as long as two keys.
+    w.key(subscription.signature.slice(0, 64));
+    w.key(subscription.signature.slice(64));
+  }
+}
+
+/** The caller verifies the signatures. */
+export function readSubscriptions(r: ByteReader): readonly SignedSubscription[] {
+  return Array.from({ length: r.count(r.u8(), FRAMING_BYTES) }, () => {
+    const [owner, version, bytes] = [r.key(), r.u53(), r.bytes(r.u16())];
+    const content = bytes.length > CONTENT_BYTES_MAX ? null : decodeUtf8(bytes);
+    if (content === null) r.fail('malformed subscription');
+    return { owner, version, content: content ?? '', signature: r.key() + r.key() };
+  });
+}
+
+export function writePushSection(w: ByteWriter, section: PushSection): void {
+  w.u8(Number(section.canRing));
+  w.u53(section.at);
+  for (const ids of [section.claimed, section.rung, section.held]) {
+    w.u16(ids.length);
+    for (const id of ids) w.u32(id);
+  }
+  writeSubscriptions(w, section.subscriptions);
+}
+
+export function readPushSection(r: ByteReader): PushSection {
+  const readIds = (): number[] => Array.from({ length: r.count(r.u16(), 4) }, () => r.u32());
+  return {
+    canRing: r.flag(),
+    at: r.u53(),
+    claimed: readIds(),
+    rung: readIds(),
+    held: readIds(),
+    subscriptions: readSubscriptions(r),
+  };
+}

@@ -1,0 +1,26 @@
+/** The allow-list of push services. An endpoint is untrusted input, for a computer and for the forwarder. */
+
+/** Those of Chromium (also outside its stable channel), Firefox, Safari and Edge. Tokens are opaque, and so is Apple's whole path. */
+const ENDPOINTS = [
+  /^https:\/\/(?:fcm\.googleapis|jmt\d+\.google)\.com\/(?:preprod\/)?(?:fcm\/send|wp)\/./,
+  /^https:\/\/updates\.push\.services\.mozilla\.com\/wpush\/./,
+  /^https:\/\/(?:[a-z0-9-]+\.)+push\.apple\.com\/./,
+  /^https:\/\/(?:[a-z0-9-]+\.)+notify\.windows\.com\/(?:w\/?)?\?./,
+];
+
+/** Null unless it is an HTTP(S) URL without credentials. */
+export function originOf(url: string): string | null {
+  return /^https?:\/\/[^/\\?#@]+(?=[/?#]|$)/.exec(url)?.[0] ?? null;
+}
+
+/**
+ * Takes the parsed URL that will be requested, in which every `..` is resolved. `setting` is `LOCKSTEP_PUSH`: empty for the
+ * known services, or else the only origins to contact, separated by commas. So `off`, like any malformed value, allows none.
+ */
+export function verdictOn(
+  { href }: { readonly href: string },
+  setting: string,
+): 'known' | 'own' | 'forbidden' {
+  if (setting === '') return ENDPOINTS.some((known) => known.test(href)) ? 'known' : 'forbidden';
+  return setting.split(',').some((own) => own.trim() === originOf(href)) ? 'own' : 'forbidden';
+}

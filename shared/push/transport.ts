@@ -1,0 +1,37 @@
+/** How finished pushes reach the push services: directly from a computer, or through a forwarder from a browser. */
+
+/** An encrypted and signed request to a push service (RFC 8030). Its other headers are {@link PUSH_HEADERS}. */
+export interface SealedPush {
+  readonly endpoint: string;
+  /** The VAPID header (RFC 8292). */
+  readonly authorization: string;
+  /** At most 32 characters of base64url. The push service keeps only the newest undelivered push of a topic. */
+  readonly topic: string;
+  /** Base64url of at most {@link PUSH_BYTES_MAX} bytes. */
+  readonly body: string;
+}
+
+export const PUSH_BYTES_MAX = 4_096;
+/** The most pushes in one call of a transport: a free Cloudflare Worker may make 50 subrequests. */
+export const PUSHES_MAX = 50;
+
+/** A push service keeps a push for a day while the phone is offline. */
+export const PUSH_HEADERS = {
+  'content-encoding': 'aes128gcm',
+  'content-type': 'application/octet-stream',
+  ttl: '86400',
+  urgency: 'high',
+} as const;
+
+/** The push service's HTTP status. `forbidden`: the endpoint is no push service's, and was not contacted. */
+export type PushStatus = number | 'forbidden' | 'unreachable';
+
+export interface PushReply {
+  /** One for each push. */
+  readonly statuses: readonly PushStatus[];
+  /** From a Date header, milliseconds since 1970. A sender with a wrong clock needs it to sign. */
+  readonly serverTime: number | null;
+}
+
+/** Never rejects, and follows no redirect. */
+export type PushTransport = (pushes: readonly SealedPush[]) => Promise<PushReply>;

@@ -1,0 +1,36 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { forwardingTransport } from '../peer/worker/forwarding-transport.ts';
+import { forward } from './forwarder.ts';
+import { pushTo, startServer, testForwarder } from './testing/acceptance.ts';
+import { startForwarder } from './testing/start-forwarder.ts';
+
+const postOf = (body: string | ReadableStream) =>
+  new Request('http://forwarder.invalid/', { method: 'POST', body, duplex: 'half' });
+
+testForwarder(async (setting) => {
+  vi.stubEnv('LOCKSTEP_PUSH', setting);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  return (await startForwarder()).url;
+});
+
+test('a batch is one request', async () => {
+  const forwarder = await startForwarder();
+  await forwardingTransport(forwarder.url)(['a', 'b'].map(pushTo));
+  expect(forwarder.requests).toBe(1);
+});
+
+test('a request that never ends is refused, by its size or by the timeout', async () => {
+  const endless = new ReadableStream({ pull: (stream) => stream.enqueue(new Uint8Array(9_000)) });
+  expect((await forward(postOf(endless), {})).status).toBe(413);
+  expect((await forward(postOf(new ReadableStream()), {}, 1)).status).toBe(408);
+});
+
+test('a push service that never answers is unreachable', async () => {
+  const { origin } = await startServer(() => undefined);
+  const response = await forward(
+    postOf(JSON.stringify([pushTo(origin)])),
+    { LOCKSTEP_PUSH: origin },
+    50,
+  );
+  expect(await response.json()).toEqual(['unreachable']);
+});

@@ -1,0 +1,139 @@
+/**
+ * Passes browsers' sealed pushes on to the push services, which refuse requests from pages (CORS). It has no state, keys
+ * or logs. A request is a POST of a JSON array of `SealedPush`, and its answer a JSON array of `PushStatus`.
+ */
+import * as v from 'valibot';
+import { verdictOn } from '../../shared/push/services.ts';
+import {
+  PUSH_BYTES_MAX,
+  PUSH_HEADERS,
+  PUSHES_MAX,
+  type PushStatus,
+  type SealedPush,
+} from '../../shared/push/transport.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+
+export interface ForwarderEnv {
+  /** Origins that replace the known push services: see {@link verdictOn}. */
+  readonly LOCKSTEP_PUSH?: string | undefined;
+}
+
+interface Refusal {
+  readonly status: number;
+  readonly cause: string;
+}
+
+/** Room for the longest endpoint, token and body in every push. */
+export const REQUEST_BYTES_MAX = PUSHES_MAX * 12_000;
+/** For reading the request, and again for the push services' answers. */
+const TIMEOUT_MS = 10_000;
+
+const text = v.string('must be a string');
+/** Nothing that a subscriber chooses can fail it, or one subscriber could silence a whole batch. */
+const sealedPush = v.object(
+  {
+    endpoint: text,
+    authorization: v.pipe(text, v.regex(/^vapid [ -~]{1,4000}$/, 'must be a VAPID header')),
+    topic: v.pipe(text, v.regex(/^[\w-]{1,32}$/, 'must be 1 to 32 characters of base64url')),
+    body: v.pipe(
+      text,
+      v.maxLength(Math.ceil((PUSH_BYTES_MAX * 4) / 3), `must have at most ${PUSH_BYTES_MAX} bytes`),
+      v.check((body) => /^[\w-]+$/.test(body) && body.length % 4 !== 1, 'must be base64url'),
+    ),
+  },
+  ({ input }) => (input === undefined ? 'is missing' : 'must be an object'),
+);
+const batch = v.pipe(
+  v.array(sealedPush, 'must be an array'),
+  v.maxLength(PUSHES_MAX, `must be at most ${PUSHES_MAX}`),
+);
+
+/** Never rejects. */
+export async function forward(
+  request: Request,
+  env: ForwarderEnv,
+  timeoutMs: number = TIMEOUT_MS,
+): Promise<Response> {
+  if (request.method !== 'POST')
+    return refuse({ status: 405, cause: "Lockstep's push forwarder takes only POST" });
+  const body = await readBody(request, timeoutMs);
+  const pushes = body.ok ? parsePushes(body.value) : body;
+  if (!pushes.ok) return refuse(pushes.error);
+  const posts = pushes.value.map((push) => post(push, env.LOCKSTEP_PUSH ?? '', timeoutMs));
+  return Response.json(await Promise.all(posts), { headers: replyHeaders() });
+}
+
+function refuse({ cause, status }: Refusal): Response {
+  return new Response(`${cause}\n`, { status, headers: replyHeaders() });
+}
+
+function replyHeaders(): Record<string, string> {
+  return {
+    allow: 'POST',
+    'access-control-allow-origin': '*',
+    // For a sender whose clock is wrong.
+    'access-control-expose-headers': 'date',
+    date: new Date().toUTCString(),
+  };
+}
+
+async function readBody({ body }: Request, timeoutMs: number): Promise<Result<string, Refusal>> {
+  if (body === null) return ok('');
+  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const late = new Promise<null>((resolve) => (timer = setTimeout(resolve, timeoutMs, null)));
+  try {
+    for (let json = '', bytes = 0; bytes <= REQUEST_BYTES_MAX;) {
+      const chunk = await Promise.race([reader.read().catch(() => null), late]);
+      if (chunk === null) return err({ status: 408, cause: 'the request did not arrive in time' });
+      if (chunk.done) return ok(json);
+      bytes += chunk.value.length;
+      json += decoder.decode(chunk.value, { stream: true });
+    }
+    return err({ status: 413, cause: `the request must have at most ${REQUEST_BYTES_MAX} bytes` });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function parsePushes(json: string): Result<readonly SealedPush[], Refusal> {
+  const schema = v.pipe(v.string(), v.parseJson(undefined, 'must be JSON'), batch);
+  const parsed = v.safeParse(schema, json, { abortEarly: true });
+  if (parsed.success) return ok(parsed.output);
+  const [{ message, path = [] }] = parsed.issues;
+  return err({
+    status: 400,
+    cause: `${['pushes', ...path.map(({ key }) => String(key))].join('.')} ${message}`,
+  });
+}
+
+async function post(
+  { authorization, body, endpoint, topic }: SealedPush,
+  setting: string,
+  timeoutMs: number,
+): Promise<PushStatus> {
+  const url = URL.canParse(endpoint) ? new URL(endpoint) : null;
+  if (url === null || verdictOn(url, setting) === 'forbidden') return 'forbidden';
+  try {
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { ...PUSH_HEADERS, authorization, topic },
+      body: decodeBase64Url(body),
+      redirect: 'manual',
+      signal: AbortSignal.timeout(timeoutMs),
+    });
+    // Frees the connection, of which a Worker has few.
+    void response.body?.cancel().catch(() => undefined);
+    return response.status;
+  } catch {
+    return 'unreachable';
+  }
+}
+
+/** A loop, because `Uint8Array.from` is slow, and a free Worker has 10 ms of CPU time. */
+function decodeBase64Url(encoded: string): Uint8Array<ArrayBuffer> {
+  const latin1 = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+  const bytes = new Uint8Array(latin1.length);
+  for (let at = 0; at < bytes.length; at++) bytes[at] = latin1.charCodeAt(at);
+  return bytes;
+}

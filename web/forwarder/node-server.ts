@@ -1,0 +1,23 @@
+/** The forwarder on loopback under Node, for `npm run web` and tests. */
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { forward } from './forwarder.ts';
+
+/** Port 0 takes a free one. */
+export async function serveForwarder(port: number): Promise<Server> {
+  const server = createServer((incoming, outgoing) => {
+    answer(incoming, outgoing).catch(() => outgoing.destroy());
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  return server;
+}
+
+async function answer(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+  const init: RequestInit =
+    incoming.method === 'POST' ? { method: 'POST', body: incoming, duplex: 'half' } : {};
+  const env = { LOCKSTEP_PUSH: process.env['LOCKSTEP_PUSH'] };
+  const response = await forward(new Request('http://127.0.0.1/', init), env);
+  // A refused request may not have been read to its end.
+  const headers = { ...Object.fromEntries(response.headers), connection: 'close' };
+  outgoing.writeHead(response.status, headers).end(await response.text());
+}

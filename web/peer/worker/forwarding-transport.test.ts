@@ -1,0 +1,35 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { forwardingTransport } from './forwarding-transport.ts';
+
+const PUSH = { endpoint: 'a', authorization: 'b', topic: 'c', body: 'x'.repeat(4_000) };
+
+function setUp(answer: () => Response | Promise<Response>) {
+  const fetch = vi.spyOn(globalThis, 'fetch').mockImplementation(async () => answer());
+  onTestFinished(() => fetch.mockRestore());
+  return { fetch, transport: forwardingTransport('https://forwarder.invalid/') };
+}
+
+test.each([
+  ['no connection', () => Promise.reject(new TypeError('offline'))],
+  ["the forwarder's own 404", () => Response.json([404], { status: 404 })],
+  ['a web page', () => new Response('<html>')],
+  ['too few statuses', () => Response.json([])],
+  ['an unknown status', () => Response.json(['gone'])],
+])('with %s, a push is unreachable', async (_, answer) => {
+  expect(await setUp(answer).transport([PUSH])).toEqual({
+    statuses: ['unreachable'],
+    serverTime: null,
+  });
+});
+
+test('requests under way share the keepalive budget, and carry neither credentials nor referrer', async () => {
+  const { fetch, transport } = setUp(() => Response.json([]));
+  const send = (count: number) => transport(Array.from({ length: count }, () => PUSH));
+  await Promise.all([10, 10, 1].map(send));
+  await send(15);
+  expect(fetch.mock.calls.map(([, init]) => init?.keepalive)).toEqual([true, false, true, true]);
+  expect(fetch.mock.lastCall?.[1]).toMatchObject({
+    credentials: 'omit',
+    referrerPolicy: 'no-referrer',
+  });
+});

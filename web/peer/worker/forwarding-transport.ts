@@ -1,0 +1,48 @@
+/** A browser's way to the push services: through the forwarder (web/forwarder). */
+import * as v from 'valibot';
+import type { PushReply, PushTransport, SealedPush } from '../../../shared/push/transport.ts';
+
+/** Longer than the forwarder waits for a request and then for the push services. */
+const TIMEOUT_MS = 25_000;
+/** A browser fails a `keepalive` request if all those under way exceed 64 KiB together. */
+const KEEPALIVE_BYTES_MAX = 64_000;
+
+const pushStatuses = v.array(
+  v.union([v.pipe(v.number(), v.integer()), v.picklist(['forbidden', 'unreachable'])]),
+);
+
+/** All groups must share one, since it keeps the `keepalive` budget. */
+export function forwardingTransport(url: string): PushTransport {
+  let keptBytes = 0;
+  return async (pushes: readonly SealedPush[]): Promise<PushReply> => {
+    const body = new TextEncoder().encode(JSON.stringify(pushes));
+    // The request then outlives a page that is closed right after sending.
+    const keepalive = keptBytes + body.length <= KEEPALIVE_BYTES_MAX;
+    if (keepalive) keptBytes += body.length;
+    try {
+      const response = await fetch(url, {
+        method: 'POST',
+        // Needs no CORS preflight.
+        headers: { 'content-type': 'text/plain' },
+        body,
+        keepalive,
+        credentials: 'omit',
+        referrerPolicy: 'no-referrer',
+        redirect: 'error',
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+      });
+      const statuses = v.parse(pushStatuses, await response.json());
+      if (!response.ok || statuses.length !== pushes.length) return unreachable(pushes);
+      return { statuses, serverTime: Date.parse(response.headers.get('date') ?? '') || null };
+    } catch {
+      return unreachable(pushes);
+    } finally {
+      if (keepalive) keptBytes -= body.length;
+    }
+  };
+}
+
+/** The forwarder's own HTTP status says nothing about a subscription. */
+function unreachable(pushes: readonly SealedPush[]): PushReply {
+  return { statuses: pushes.map(() => 'unreachable'), serverTime: null };
+}
