@@ -302,7 +302,7 @@ export default defineConfig({
           ...inDom,
           ...asUnit,
           name: 'unit:dom',
-          ...unitTestsIn('renderer/**/*.test.{ts,tsx}', 'teaching/**/*.test.tsx'),
+          ...unitTestsIn('renderer/**/*.test.{ts,tsx}', '{teaching,web}/**/*.test.tsx'),
         },
       },
       {
@@ -323,7 +323,7 @@ export default defineConfig({
           ...inDom,
           ...asIntegration,
           name: 'integration:dom',
-          ...testsIn('{renderer,teaching}/**/*.{integration,long}.test.tsx'),
+          ...testsIn('{renderer,teaching,web}/**/*.{integration,long}.test.tsx'),
         },
       },
       {

@@ -106,7 +106,11 @@ export const german: typeof english = {
       offer: 'Erfahre, wann der Verlauf da ist',
       on: 'Du wirst benachrichtigt, sobald der Verlauf da ist.',
     },
-    on: 'Benachrichtigungen sind an. Ist diese Seite nicht zu sehen, muss dafür der Computer eines Mitglieds an sein.',
+    on: 'Benachrichtigungen sind an.',
+    limits: {
+      'while-computer-on': 'Geht nur, solange der Computer eines Mitglieds an ist.',
+      never: 'Geht in dieser Gruppe nur, solange diese Seite offen ist.',
+    },
     needsHomeScreen: 'Auf iPhone und iPad gibt es Benachrichtigungen nur vom Home-Bildschirm aus.',
     blocked:
       'Dieser Browser blockiert die Benachrichtigungen von Lockstep. Du kannst sie in seinen Einstellungen für diese Seite erlauben.',

@@ -102,7 +102,11 @@ export const english = {
       offer: 'Know when the conversation is here',
       on: 'You get a notification as soon as the conversation is here.',
     },
-    on: 'Notifications are on. While you are not looking at this page, they need a member’s computer to be on.',
+    on: 'Notifications are on.',
+    limits: {
+      'while-computer-on': 'Works only while a member’s computer is on.',
+      never: 'Works in this group only while this page is open.',
+    },
     needsHomeScreen: 'On an iPhone or iPad, notifications need Lockstep on the Home Screen.',
     blocked:
       'This browser blocks Lockstep’s notifications. You can allow them in its settings for this site.',

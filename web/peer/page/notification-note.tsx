@@ -4,8 +4,9 @@ import { type ReactNode, useState } from 'react';
 import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
 import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
+import { ringReachOf } from '../../../shared/push/reach.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import { useNotificationState } from './notifications.ts';
+import { FORWARDER, useNotificationState } from './notifications.ts';
 
 interface Props {
   readonly onAccept: () => void;
@@ -40,6 +41,7 @@ export function NotificationNote({ children, onAccept }: Props) {
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
+  const reach = useChat(({ status }) => ringReachOf(isJoining ? null : status, FORWARDER !== null));
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || state === 'impossible' || state === dismissed) return children;
@@ -55,6 +57,7 @@ export function NotificationNote({ children, onAccept }: Props) {
     'needs-home-screen': words.needsHomeScreen,
     'only-while-open': words.onlyWhileOpen,
   }[state];
+  const isLimited = reach !== 'always' && state !== 'blocked' && state !== 'only-while-open';
   const close = (): void => {
     if (state === 'on' || state === 'only-while-open' || settings.notifications === 'off')
       dismiss(state);
@@ -68,6 +71,7 @@ export function NotificationNote({ children, onAccept }: Props) {
   return (
     <ComposerNote Icon={Bell} action={action} onClose={close}>
       {text}
+      {isLimited && <small className="page-note-limit"> {words.limits[reach]}</small>}
     </ComposerNote>
   );
 }

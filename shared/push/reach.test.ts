@@ -1,0 +1,17 @@
+/** When a group can ring a closed page. */
+import { expect, test } from 'vitest';
+import { ringReachOf } from './reach.ts';
+
+test.each([
+  ['on', {}, 'always', 'while-computer-on'],
+  ['on', { learner: true }, 'always', 'never'],
+  ['on', { removed: true }, 'always', 'never'],
+  ['on', { departed: true }, 'always', 'never'],
+  ['joining', { learner: true }, 'always', 'while-computer-on'],
+  ['opted-out', {}, 'never', 'never'],
+  [undefined, {}, 'never', 'never'],
+])('mailbox %s, other member %o: %s with a forwarder, else %s', (state, other, ...expected) => {
+  const members = [{ key: 'self' }, { key: 'other', ...other }];
+  const status = { key: 'self', members, mailbox: state && { state } } as never;
+  expect([ringReachOf(status, true), ringReachOf(status, false)]).toEqual(expected);
+});

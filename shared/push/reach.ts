@@ -1,0 +1,19 @@
+/** When a group's messages can ring a closed page. Pure. */
+import { isAdmittedMember, isCurrentMember, type PeerStatus } from '../model.ts';
+
+export type RingReach = 'always' | 'while-computer-on' | 'never';
+
+/** `status` is the page's own. It is null while the page joins by mail: the members are unknown then, and may include a computer. */
+export function ringReachOf(
+  status: Pick<PeerStatus, 'mailbox' | 'members' | 'key'> | null,
+  hasForwarder: boolean,
+): RingReach {
+  const isJoining = status === null || status.mailbox?.state === 'joining';
+  if (!isJoining && status.mailbox?.state !== 'on') return 'never';
+  if (hasForwarder) return 'always';
+  if (isJoining) return 'while-computer-on';
+  const hasComputer = status.members
+    .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
+    .some(({ key, learner }) => key !== status.key && learner !== true);
+  return hasComputer ? 'while-computer-on' : 'never';
+}
