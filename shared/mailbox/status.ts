@@ -50,6 +50,8 @@ export interface MailboxStatus {
   readonly unposted: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
+  /** A member's phone has no push forwarder, so only a computer rings for its messages. */
+  readonly phonesNeedComputer?: true;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
   /** While `joining`: a read of the relays in this run has brought no welcome. */

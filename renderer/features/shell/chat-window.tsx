@@ -25,6 +25,7 @@ import { NowPlaying } from '../media/now-playing.tsx';
 import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
+import { DayAndNightOffer } from '../status/day-and-night-offer.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
 import { DetailsPanel } from './details-panel.tsx';
@@ -96,7 +97,9 @@ export function ChatWindow(props: {
               {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
-              <RecoveryOffer />
+              <DayAndNightOffer>
+                <RecoveryOffer />
+              </DayAndNightOffer>
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
                 {hostNote}
               </IsChatLeft>

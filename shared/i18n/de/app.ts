@@ -163,6 +163,9 @@ export const app = {
     offer:
       'Sollen Nachrichten ankommen, auch wenn andere weg sind? Ein Computer, der immer an ist, hilft.',
     explain: 'Wie?',
+    forPhones:
+      'Handys in dieser Gruppe werden nur benachrichtigt, solange ein Computer an ist. Lockstep kann diesen wach halten.',
+    accept: 'Tag und Nacht online bleiben',
     title: 'Ein Computer, der immer an ist',
     words:
       'Nachrichten gehen von Computer zu Computer. Also muss jemand anderes online sein, damit deine ankommen. Ist ein Computer der Gruppe immer an, nimmt er jede Nachricht an und gibt sie später weiter. Dann müsst ihr nicht zur selben Zeit online sein.',

@@ -162,6 +162,9 @@ export const app = {
     switch: 'Keep Lockstep running on this computer',
     offer: 'Want messages to arrive while others are away? A computer that is always on helps.',
     explain: 'How?',
+    forPhones:
+      'Phones in this group only get notifications while a computer is on. Lockstep can keep this one awake.',
+    accept: 'Stay online day and night',
     title: 'A computer that is always on',
     words:
       'Messages go from computer to computer, so somebody else has to be online for yours to go out. If one computer of the group is always on, it takes every message and hands it on later. Then you need not be online at the same time.',

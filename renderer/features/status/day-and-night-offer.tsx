@@ -1,0 +1,37 @@
+/** Offers always-on mode to the founder of a group whose phones ring only through a computer, until the offer is answered. */
+import { Plug } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ComposerNote } from '../composer/composer-note.tsx';
+
+function isOffered({ app, status }: ChatState): boolean {
+  if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;
+  if (status?.mailbox?.phonesNeedComputer !== true || !usesMailbox(status)) return false;
+  const self = status.members.find(({ key }) => key === selfOf(status));
+  return self?.admin === true && self.invitedBy === undefined;
+}
+
+/** `children` is the note that waits until this one is answered. */
+export function DayAndNightOffer({ children }: { readonly children: ReactNode }) {
+  const { chooseSettings } = useActions();
+  const settings = useChat(({ app }) => app.settings);
+  if (!useChat(isOffered)) return children;
+  const answer = (alwaysOn: boolean): void => chooseSettings({ ...settings, alwaysOn });
+  return (
+    <ComposerNote Icon={Plug} onClose={() => answer(false)}>
+      {t.alwaysOn.forPhones}{' '}
+      <button
+        type="button"
+        className="link-button"
+        title={t.online.steps.always.hint}
+        onClick={() => answer(true)}
+      >
+        {t.alwaysOn.accept}
+      </button>
+    </ComposerNote>
+  );
+}
