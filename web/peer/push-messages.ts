@@ -1,5 +1,6 @@
 /** The messages about notifications between the page and its worker. */
 import type { GroupRef } from '../../shared/ipc/contract.ts';
+import type { MessageId } from '../../shared/model.ts';
 import type { PushTarget } from '../../shared/push/subscription.ts';
 
 /** From the page. `target` is null while it has no subscription; `page` is its address. */
@@ -16,6 +17,7 @@ export type NotificationNews =
   | {
       readonly kind: 'notify';
       readonly group: GroupRef;
+      readonly message?: MessageId | null;
       readonly title: string;
       readonly body: string;
     }
@@ -23,11 +25,18 @@ export type NotificationNews =
   /** Names members that were removed, and groups that were joined or left. A VAPID key that is older than one of them is replaced. */
   | { readonly kind: 'removals'; readonly removals: readonly string[] };
 
-/** The fragment of the page's address that selects a group. The service worker knows it too. */
-export function groupFragment(group: GroupRef): string {
-  return `#group=${group}`;
+/** What a tap on a notification shows. */
+export interface TapTarget {
+  readonly group: GroupRef;
+  readonly message: MessageId | null;
 }
 
-export function groupInFragment(fragment: string): GroupRef | null {
-  return /^#group=([\w-]+)$/.exec(fragment)?.[1] ?? null;
+/** The fragment of the page's address that selects a group, and a message in it. The service worker knows it too. */
+export function groupFragment(group: GroupRef, message: MessageId | null = null): string {
+  return message === null ? `#group=${group}` : `#group=${group}&message=${message}`;
+}
+
+export function tapTargetIn(fragment: string): TapTarget | null {
+  const [, group, message = null] = /^#group=([\w-]+)(?:&message=([\w-]+))?$/.exec(fragment) ?? [];
+  return group === undefined ? null : { group, message };
 }

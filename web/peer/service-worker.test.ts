@@ -48,11 +48,12 @@ test('a push for a page in front is silent, and closed at once', async () => {
   expect(close).toHaveBeenCalledOnce();
 });
 
-test('a tap opens the group, and never another site', async () => {
+test('a tap opens the group or its message, and never another site', async () => {
   const { openWindow, tap } = await startWorker();
   await tap(NAVIGATE);
+  await tap(`${NAVIGATE}&message=0189-0a`);
   await tap('https://other.invalid/');
-  expect(openWindow.mock.calls).toEqual([[NAVIGATE], [SCOPE]]);
+  expect(openWindow.mock.calls).toEqual([[NAVIGATE], [`${NAVIGATE}&message=0189-0a`], [SCOPE]]);
 });
 
 test('a tap brings an open page to the front, and names the group', async () => {

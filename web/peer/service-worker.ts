@@ -94,9 +94,9 @@ async function showPush(data: PushMessageData | null): Promise<void> {
     for (const shown of await self.registration.getNotifications({ tag })) shown.close();
 }
 
-/** Only the group is taken from the address, so a tap never leaves the page. */
+/** Only the group and the message are taken from the address, so a tap never leaves the page. */
 async function openGroup(address: unknown): Promise<void> {
-  const fragment = /#group=[\w-]+$/.exec(String(address))?.[0] ?? '';
+  const fragment = /#group=[\w-]+(&message=[\w-]+)?$/.exec(String(address))?.[0] ?? '';
   const [page] = await openPages();
   if (page === undefined) return void (await self.clients.openWindow(scope + fragment));
   page.postMessage(fragment, []);

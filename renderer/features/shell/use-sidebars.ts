@@ -62,8 +62,8 @@ export function useSidebars(): Sidebars {
   }, [groupsFit, wantsSearch]);
   const destination = useChat((state) => state.destination);
   useEffect(() => {
-    if (destination !== null) setOver((now) => (now === 'groups' ? null : now));
-  }, [destination]);
+    if (destination !== null) setOver((now) => (isTouch || now === 'groups' ? null : now));
+  }, [destination, isTouch]);
 
   useEffect(() => {
     if (over === null) return undefined;

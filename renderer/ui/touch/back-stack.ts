@@ -37,7 +37,8 @@ function setLayers(next: readonly Layer[]): void {
   queueMicrotask(syncHistory);
 }
 
-function syncHistory(): void {
+/** Gives each open layer its entry. */
+export function syncHistory(): void {
   if (isRewinding) return;
   const depth = historyDepth();
   for (let next = depth + 1; next <= layers.length; next += 1) {

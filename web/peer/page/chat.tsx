@@ -13,6 +13,7 @@ import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
+import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
 import { AddIconNote, PasteNote } from './icon-notes.tsx';
 import { InstallMenuItem, InstallNote, useInstallOffer } from './install-note.tsx';
@@ -21,6 +22,7 @@ import { PageLoading } from './page-loading.tsx';
 import { NotificationNote, NotificationPermission } from './notification-note.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { StorageNote } from './storage-note.tsx';
+import { createTapHandler } from './tapped-message.ts';
 import { PageUpdates } from './updates.ts';
 import { useIncomingShare } from './use-incoming-share.ts';
 import type { WorkerClient } from './worker-client.ts';
@@ -62,9 +64,13 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
     });
   Object.assign(window, { lockstep: bridge });
   notifications.watch();
-  onNotificationTap((group) => void bridge.selectGroup({ group }));
+  // Selected before the store loads, so that the last visit's group is neither shown nor marked as read.
+  const tapped = tapTargetIn(location.hash);
+  if (tapped !== null) void bridge.selectGroup({ group: tapped.group });
+  const chat = createChatStore(bridge);
+  onNotificationTap(createTapHandler(chat));
   return (
-    <ChatProvider chat={createChatStore(bridge)}>
+    <ChatProvider chat={chat}>
       <ChatPage
         worker={worker}
         invitedTo={groupNameIn(link)}

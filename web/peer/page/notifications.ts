@@ -2,9 +2,15 @@
 import { create } from 'zustand';
 import { base64UrlOf, bytesOfBase64Url } from '../../../main/peer/bytes.ts';
 import { isIphoneTab } from '../../../renderer/browser-kind.ts';
+import { syncHistory } from '../../../renderer/ui/touch/back-stack.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
-import { groupFragment, groupInFragment, type NotificationNews } from '../push-messages.ts';
+import {
+  groupFragment,
+  type NotificationNews,
+  type TapTarget,
+  tapTargetIn,
+} from '../push-messages.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 /** `only-while-open`: the browser has no push service, or cannot reach it now. */
@@ -127,9 +133,10 @@ export class PageNotifications {
 async function show({
   body,
   group,
+  message,
   title,
 }: Extract<NotificationNews, { kind: 'notify' }>): Promise<void> {
-  const options = { body, tag: group, data: groupFragment(group), renotify: true };
+  const options = { body, tag: group, data: groupFragment(group, message), renotify: true };
   await (await navigator.serviceWorker.ready).showNotification(title, options);
 }
 
@@ -138,19 +145,26 @@ async function hide(tag: GroupRef): Promise<void> {
   for (const shown of await registration.getNotifications({ tag })) shown.close();
 }
 
-/** Calls `select` for the group of a tapped notification: it is in the page's address, or the service worker names it. */
-export function onNotificationTap(select: (group: GroupRef) => void): void {
+/** Calls `select` for the target of a tapped notification: it is in the page's address, or the service worker names it. */
+export function onNotificationTap(select: (target: TapTarget) => void): void {
   const look = (): void => {
-    const group = groupInFragment(location.hash);
-    if (group === null) return;
+    const target = tapTargetIn(location.hash);
+    if (target === null) return;
     history.replaceState(history.state, '', location.pathname + location.search);
-    select(group);
+    select(target);
   };
   look();
   addEventListener('hashchange', look);
+  // A navigation to a fragment first fires `popstate`, which the back stack would take for the back gesture.
+  addEventListener('popstate', (event) => {
+    if (tapTargetIn(location.hash) === null) return;
+    event.stopImmediatePropagation();
+    look();
+    syncHistory();
+  });
   if (!CAN_NOTIFY) return;
   navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<string>) => {
-    const group = groupInFragment(data);
-    if (group !== null) select(group);
+    const target = tapTargetIn(data);
+    if (target !== null) select(target);
   });
 }

@@ -1,0 +1,51 @@
+/** A tap on a notification, on a phone that has only the mailbox. Electron shows none, so the test does what the browser would. */
+import { expect, test } from 'vitest';
+import { groupFragment } from '../../web/peer/push-messages.ts';
+import { groupOnSite, joinOnSite } from './browser-peer.ts';
+import { launcher } from './launcher-per-test.ts';
+
+/** The highlight fades, so the page records its row. */
+const RECORD_HIGHLIGHT = `new MutationObserver(() => {
+  window.sought = document.querySelector('[data-sought] [data-message]')?.dataset.message ?? window.sought;
+}).observe(document, { attributes: true, childList: true, subtree: true })`;
+
+test('a tap shows the message in its topic, on a closed page and on an open one', async () => {
+  const { ada, site, url } = await groupOnSite(launcher);
+  const topic = (await ada.topics.openTopic({ name: 'Food' })).value;
+  const { app } = await joinOnSite(launcher, url);
+  const { page } = app;
+  const group = await page.evaluate<string>('lockstep.getApp({}).then((app) => app.selected)');
+  const send = async (text: string, context = {}): Promise<string> =>
+    (await ada.messages.sendMessage(text, context)).value;
+  const addressOf = (message: string): string => `${site.url}/app/${groupFragment(group, message)}`;
+  const expectShown = async (message: string): Promise<void> => {
+    await expect.poll(() => page.evaluate('window.sought')).toBe(message);
+    const isOnTop = (row: Element): boolean => {
+      const { height, width, x, y } = row.getBoundingClientRect();
+      return row.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    };
+    await expect
+      .poll(() => page.locator(`[data-message="${message}"]`).evaluate(isOnTop))
+      .toBe(true);
+    expect(page.url()).toBe(`${site.url}/app/`);
+  };
+  await page.addInitScript(RECORD_HIGHLIGHT);
+  await page.goto('about:blank');
+  const ids: string[] = [];
+  for (let i = 0; i < 30; i += 1) ids.push(await send(`Dish ${i}\nwith\nbread`, { topic }));
+
+  await page.goto(addressOf(ids[15]));
+  await expectShown(ids[15]);
+  await app.saveScreenshots('tap-in-topic');
+
+  const outside = await send('Cancelled');
+  await page.goto(addressOf(outside));
+  await expectShown(outside);
+
+  await page.evaluate(
+    (data) => navigator.serviceWorker.dispatchEvent(new MessageEvent('message', { data })),
+    groupFragment(group, ids[29]),
+  );
+  await expectShown(ids[29]);
+  expect(await app.conversation.getByText('Cancelled').count()).toBe(0);
+});

@@ -1,0 +1,77 @@
+/** Shows the group and the message of a tapped notification. A push is faster than the mail, so the message may not be here yet. */
+import type { ChatState } from '../../../renderer/store/chat-state.ts';
+import type { ChatStore } from '../../../renderer/store/chat-store.ts';
+import { messageById, placeOf } from '../../../renderer/store/conversation/references.ts';
+import { selectedGroup } from '../../../renderer/store/selectors.ts';
+import { topicById } from '../../../renderer/store/topics.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import type { TapTarget } from '../push-messages.ts';
+
+const USER_INPUT = ['wheel', 'pointerdown', 'keydown', 'input'];
+
+/** Each tap supersedes the previous one. */
+export function createTapHandler(chat: ChatStore): (target: TapTarget) => void {
+  let stop: (() => void) | null = null;
+  return ({ group, message }) => {
+    stop?.();
+    void chat.actions.selectGroup({ group });
+    if (message === null) return;
+    chat.actions.openDialog(null);
+    stop = followMessage(chat, group, message);
+  };
+}
+
+/**
+ * Keeps the message in view until it is final, since earlier mail moves a pending row. Any input ends that, and so does leaving
+ * the conversation, or calling the returned function.
+ */
+function followMessage(
+  { actions, store }: ChatStore,
+  group: GroupRef,
+  message: MessageId,
+): () => void {
+  // The push of a direct chat names it by its group id.
+  const isInGroup = ({ app }: ChatState): boolean =>
+    app.selected === group || selectedGroup(app)?.group === group;
+  let lastStep = '';
+  const once = (step: string, run: () => void): void => {
+    if (step === lastStep) return;
+    lastStep = step;
+    run();
+  };
+
+  function advance(state: ChatState): void {
+    if (!isInGroup(state) || state.phase.kind !== 'open') return;
+    const { conversation } = state;
+    const pending = conversation.waiting.find(({ id }) => id === message);
+    const found = pending ?? messageById(state, message) ?? null;
+    const topic = topicById(state, found?.topic)?.id;
+    if (found === null) {
+      once(`find ${conversation.seq}`, () => actions.needMessage(message));
+    } else if (topic === conversation.topic) {
+      if (pending === undefined) stop();
+      once(`jump ${placeOf(conversation, message)}`, () => actions.goToMessage(message));
+    } else {
+      once(`topic ${topic}`, () => void actions.showTopic({ topic: topic ?? null }));
+    }
+  }
+
+  function stop(): void {
+    unsubscribe();
+    for (const type of USER_INPUT) removeEventListener(type, stop, true);
+  }
+
+  const unsubscribe = store.subscribe((state, before) => {
+    // A snapshot replaces the phase, and discards the store's lookups and its scroll request.
+    const isSnapshot = state.phase !== before.phase;
+    if (isSnapshot) lastStep = '';
+    const hasLeft =
+      !isSnapshot && before.attention.cameAt !== null && state.attention.cameAt === null;
+    if (isInGroup(before) && (hasLeft || !isInGroup(state))) stop();
+    else advance(state);
+  });
+  for (const type of USER_INPUT) addEventListener(type, stop, { capture: true, passive: true });
+  advance(store.getState());
+  return stop;
+}
