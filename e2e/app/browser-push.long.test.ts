@@ -2,11 +2,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
-import { subscriptionAt } from '../../main/peer/push/testing/phones.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
 import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/node/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
+import { PUSH } from '../../shared/record/record.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { freePort } from '../free-port.ts';
 import { groupAtPageServer, shownTexts } from './browser-peer.ts';
@@ -14,7 +15,7 @@ import { launcher } from './launcher-per-test.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
 
-/** Ada serves the page, which is connected to her and has no forwarder. */
+/** The page is connected to Ada directly, so that no step waits for the relay's rate limit. */
 async function groupWithMailbox() {
   const [relay, port] = await Promise.all([startTestRelay(), freePort()]);
   const origin = `http://localhost:${port}`;
@@ -24,23 +25,23 @@ async function groupWithMailbox() {
   const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
   for (const one of [relay, pool, host]) onTestFinished(() => one.close());
   const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
-  const { data, peer: ada } = await startPeer(1, {
+  const { peer: ada } = await startPeer(1, {
     name: 'Ada',
     groupName: 'Lake weekend',
     mailbox,
     pages: host.attach,
   });
-  const subscriptions = () =>
-    ada
-      .status()
-      .members.map(({ key }) => subscriptionAt(data, key))
-      .join('');
-  return { ada, origin, subscriptions, url: `${origin}/#${await linkOf(ada)}` };
+  return { ada, origin, url: `${origin}/#${await linkOf(ada)}` };
+}
+
+async function pushRecords(peer: Peer): Promise<number> {
+  const entries = await peer.history.entries(1, peer.status().commit);
+  return entries.filter(({ body, kind }) => kind === 'message' && body[0] === PUSH).length;
 }
 
 test('a tap on the offer subscribes, a removal renews the key, and a closed page is notified', async () => {
   const service = await MockPushService.start();
-  const { ada, origin, subscriptions, url } = await groupWithMailbox();
+  const { ada, origin, url } = await groupWithMailbox();
   const { peer: eve } = await startPeer(9, { invite: await linkOf(ada), learner: true });
   await finalAt(ada, eve.messages.sendMessage('Hello'));
   await eve.close();
@@ -54,7 +55,7 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   await phone.app.saveScreenshots('browser-notification-offer');
   expect(serverKeys).toEqual([]);
   await phone.tap(accept);
-  await expect.poll(subscriptions).toContain('/push/0');
+  await expect.poll(() => pushRecords(ada)).toBe(1);
   await page.getByText(english.notifications.on).waitFor();
   expect(await accept.count()).toBe(0);
   await phone.say('Hello');
@@ -62,7 +63,7 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
 
   await ada.membership.removeMember({ who: eve.status().key });
   await expect.poll(() => new Set(serverKeys).size).toBe(2);
-  await expect.poll(subscriptions).toContain('/push/1');
+  await expect.poll(() => pushRecords(ada)).toBe(2);
 
   await page.evaluate(() => {
     document.hasFocus = () => false;
@@ -82,7 +83,8 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   expect(title).toBe('Lake weekend');
   await page.goto(navigate);
   await expect.poll(() => shownTexts(phone)).toContain('Who brings bread?');
-  expect([page.url(), serverKeys.length]).toEqual([`${origin}/`, 2]);
+  expect([page.url(), serverKeys.length, await pushRecords(ada)]).toEqual([`${origin}/`, 2, 2]);
+  expect(navigate).toContain('&message=');
   expect(ada.status().mailbox?.phonesNeedComputer).toBe(true);
 });
 

@@ -26,7 +26,7 @@ export function payloadOfRing(
   { alerts, shown, subscriber }: Ring,
   names: Omit<PushedMessage, 'text'>,
 ): Uint8Array {
-  const { rungBy, subscription } = subscriber;
+  const { subscription } = subscriber;
   const { admitted, navigate, notice, previews, several } = subscription;
   if (shown.kind === 'direct') return directPush(subscription, names.author, shown.news);
   if (shown.kind === 'admission')
@@ -38,8 +38,8 @@ export function payloadOfRing(
   return declarativePush(
     {
       ...subscription,
-      // An older app's page can't read an address with a message.
-      navigate: rungBy === 'claimant' ? `${navigate}&message=${shown.id}` : navigate,
+      // An older app's page, which names no such text, can't read an address with a message.
+      navigate: several === undefined ? navigate : `${navigate}&message=${shown.id}`,
       notice: previews ? notice : (summary ?? notice),
     },
     { ...names, text: shown.text, summary },

@@ -20,8 +20,8 @@ const ELSEWHERE_MS = 9_000;
 const RETRIES_MS = [3_000, 30_000, 120_000];
 /** Older texts never ring, since their claims may be forgotten. */
 const AGE_MS_MAX = 3 * DAY_MS;
-/** The same for the page of an older app, for which no claims are made. */
-const LEGACY_AGE_MS_MAX = 10 * 60_000;
+/** The same for a page that an elected computer rings. */
+const ELECTED_AGE_MS_MAX = 10 * 60_000;
 /** The most claims that are remembered, and the most texts that wait for one or for a ring. */
 const CLAIMS_MAX = 2_000;
 const TEXTS_MAX = 500;
@@ -60,7 +60,7 @@ export interface Subscriber {
   readonly key: PeerKey;
   readonly person: PersonKey;
   readonly subscription: Subscription;
-  /** Only computers have the subscription of an older app's page. They elect one of them, which rings regardless of claims. */
+  /** Only computers have the subscription of a page that is older, or that a member serves. They elect one of them, which rings regardless of claims. */
   readonly rungBy: 'claimant' | 'this-computer' | 'another-computer';
   readonly isConnected: boolean;
   /** Another device of the person is online. */
@@ -133,7 +133,7 @@ export class Ringer {
     const oldest = Math.max(this.#state.since, now.wall - AGE_MS_MAX);
     const fresh = texts.filter(({ id, sentAt }) => sentAt >= oldest && !this.#isClaimed(id));
     this.#unclaimed = [...this.#unclaimed, ...fresh].slice(-TEXTS_MAX);
-    const newest = fresh.filter(({ sentAt }) => sentAt > now.wall - LEGACY_AGE_MS_MAX);
+    const newest = fresh.filter(({ sentAt }) => sentAt > now.wall - ELECTED_AGE_MS_MAX);
     if (newest.length === 0) return;
     for (const { key } of this.#rungBy('this-computer'))
       this.#enqueue(key, newest, now, { isThrottled: this.#isThrottled(key, now) });

@@ -1,5 +1,5 @@
 /**
- * Encoding of the PUSH control record, with which a browser gives its push subscription to computers with an older app.
+ * Encoding of the PUSH control record, with which a browser gives its push subscription to the members' computers.
  *
  *     fingerprint 32 · count 1 · recipient's key 32 … · envelope; empty to withdraw the author's subscription
  */

@@ -54,7 +54,7 @@ export interface ReplicaSnapshot {
   readonly commit: Seq;
   /** The messages that are not final, in author order. */
   readonly pending: readonly Message[];
-  /** A letter with this peer's receipt, and nothing else. `MailMachine.begin` has its time, and whether it asks for a refill. */
+  /** A receipt-only letter. Its timestamp and refill flag come from `MailMachine.begin`. */
   readonly blank: Letter;
 }
 

@@ -5,10 +5,10 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
-import type { LegacyPublisher, LegacyPublisherDeps } from './legacy-publisher.ts';
+import type { RecordPublisher, RecordPublisherDeps } from './record-publisher.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
-export type PushDeps = LegacyPublisherDeps &
+export type PushDeps = RecordPublisherDeps &
   Omit<PushSenderDeps, 'readBy'> & {
     readonly mailbox: Pick<Mailbox, 'setSubscription'>;
     readonly presence: PeerOptions['presence'];
@@ -17,7 +17,7 @@ export type PushDeps = LegacyPublisherDeps &
 export class Push {
   readonly #deps: PushDeps;
   readonly #readMarks = new Map<PeerKey, Seq>();
-  #publisher: Promise<LegacyPublisher> | null = null;
+  #publisher: Promise<RecordPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
 
   constructor(deps: PushDeps) {
@@ -27,8 +27,8 @@ export class Push {
   /** Gives this device's subscription to the other members, or to the one that admits it. Null withdraws it. */
   async publish(subscription: Subscription | null): Promise<void> {
     this.#deps.mailbox.setSubscription(subscription);
-    this.#publisher ??= import('./legacy-publisher.ts').then(
-      ({ LegacyPublisher }) => new LegacyPublisher(this.#deps),
+    this.#publisher ??= import('./record-publisher.ts').then(
+      ({ RecordPublisher }) => new RecordPublisher(this.#deps),
     );
     (await this.#publisher).want(subscription);
   }

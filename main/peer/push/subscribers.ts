@@ -81,7 +81,7 @@ export class Subscribers {
     };
   }
 
-  /** The election of older apps: of the computers that are online together, the subscriber's own, and then the lowest key. */
+  /** As in older apps: of the computers that are online together, the subscriber's own, and then the lowest key. */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): Subscriber['rungBy'] {
     const { group, members } = this.#deps;
     const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;

@@ -1,7 +1,11 @@
-/** Keeps a browser's subscription in a PUSH record for the computers with an older app, which can't read it in letters. */
+/**
+ * Keeps a browser's subscription in a PUSH record, for the computers that letters can't bring it to: those with an older app, or
+ * all if the page has no forwarder. A member may be serving such a page, which then reaches no relay.
+ */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import type { PushTransport } from '../../../shared/push/transport.ts';
 import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
 import { PUSH } from '../../../shared/record/record.ts';
 import { concatBytes, hexOf } from '../bytes.ts';
@@ -15,20 +19,21 @@ import type { Outbox } from '../node/commands/outbox.ts';
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;
 
-export interface LegacyPublisherDeps extends MailRosterDeps {
+export interface RecordPublisherDeps extends MailRosterDeps {
   readonly identity: Identity;
   readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
   readonly outbox: Pick<Outbox, 'sendSilently'>;
+  readonly transport: PushTransport | null;
 }
 
-export class LegacyPublisher {
-  readonly #deps: LegacyPublisherDeps;
+export class RecordPublisher {
+  readonly #deps: RecordPublisherDeps;
   readonly #roster: MailRoster;
   /** Encoded; null for none. */
   #wanted: Uint8Array | null = null;
   #isWriting = false;
 
-  constructor(deps: LegacyPublisherDeps) {
+  constructor(deps: RecordPublisherDeps) {
     this.#deps = deps;
     this.#roster = new MailRoster(deps);
   }
@@ -40,7 +45,7 @@ export class LegacyPublisher {
 
   /** Writes a record unless the newest one is up to date. */
   reconcile(): void {
-    const { group, identity, mailbox, members, status } = this.#deps;
+    const { group, identity, mailbox, members, status, transport } = this.#deps;
     const [wanted, published] = [this.#wanted, members.push.all.get(group.self)];
     if (this.#isWriting || group.roster?.isMember(group.self) !== true) return;
     const older = new Set(
@@ -49,7 +54,8 @@ export class LegacyPublisher {
     const computers = this.#roster.others
       .filter(
         ({ member: { key } }) =>
-          older.has(key) && !members.isLearner(key) && !mailbox.readsSubscriptions(key),
+          !members.isLearner(key) &&
+          (transport === null || (older.has(key) && !mailbox.readsSubscriptions(key))),
       )
       .slice(0, RECIPIENTS_MAX);
     if (wanted === null || computers.length === 0) {
