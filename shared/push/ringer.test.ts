@@ -173,7 +173,7 @@ test.each([
   ['another-computer', 0],
 ])('an older page that is rung by %s ignores claims', (rungBy, count) => {
   const { ada, hear, now } = group({ rungBy });
-  hear('hi');
+  ada.hearForElected([hear('hi')], now);
   ada.read({ at: START, claimed: [1], rung: [] }, now);
-  expect(ada.takeDue(now, false)).toHaveLength(count);
+  expect(ada.takeDue(now, true)).toHaveLength(count);
 });

@@ -20,8 +20,8 @@ const ELSEWHERE_MS = 9_000;
 const RETRIES_MS = [3_000, 30_000, 120_000];
 /** Older texts never ring, since their claims may be forgotten. */
 const AGE_MS_MAX = 3 * DAY_MS;
-/** The same for a page that an elected computer rings. */
-const ELECTED_AGE_MS_MAX = 10 * 60_000;
+/** Time for an open page's receipt to reach an elected computer. */
+const RECEIPT_MS = 3_000;
 /** The most claims that are remembered, and the most texts that wait for one or for a ring. */
 const CLAIMS_MAX = 2_000;
 const TEXTS_MAX = 500;
@@ -133,10 +133,13 @@ export class Ringer {
     const oldest = Math.max(this.#state.since, now.wall - AGE_MS_MAX);
     const fresh = texts.filter(({ id, sentAt }) => sentAt >= oldest && !this.#isClaimed(id));
     this.#unclaimed = [...this.#unclaimed, ...fresh].slice(-TEXTS_MAX);
-    const newest = fresh.filter(({ sentAt }) => sentAt > now.wall - ELECTED_AGE_MS_MAX);
-    if (newest.length === 0) return;
-    for (const { key } of this.#rungBy('this-computer'))
-      this.#enqueue(key, newest, now, { isThrottled: this.#isThrottled(key, now) });
+  }
+
+  /** Takes each text once, as it reaches the replica. The pages that an elected computer rings may get no letters. */
+  hearForElected(texts: readonly TextAlert[], now: Now): void {
+    const notBefore = now.monotonic + RECEIPT_MS;
+    for (const { key } of texts.length === 0 ? [] : this.#rungBy('this-computer'))
+      this.#enqueue(key, texts, now, { isThrottled: this.#isThrottled(key, now), notBefore });
   }
 
   /** Takes the claim of a letter that was read. */
@@ -267,7 +270,7 @@ export class Ringer {
       alerts: [...(before?.alerts ?? []), ...alerts].slice(-TEXTS_MAX),
       firstAt: before?.firstAt ?? now.monotonic,
       lastAt: now.monotonic,
-      notBefore,
+      notBefore: Math.min(notBefore, before?.notBefore ?? Infinity),
       isThrottled: isThrottled && before?.isThrottled !== false,
       failures,
     });

@@ -13,7 +13,12 @@ import {
   type RelayProbe,
   type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import type { PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
+import {
+  isCurrentMember,
+  type PeerError,
+  type PeerKey,
+  type SendOutcome,
+} from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -158,13 +163,15 @@ export class Mailbox {
   /** Whether a browser can't ring, by its HELLO or else by its newest letter. */
   get #phonesNeedComputer(): boolean {
     const { members, status } = this.#deps;
-    const others = new Set(this.#roster.others.map(({ member }) => member.key));
-    return status.current().members.some(({ features = 0, key, learner }) => {
-      if (learner !== true || !others.has(key)) return false;
-      if (members.hasSaidLearner(key)) return !hasFeature(features, FEATURE.ringing);
-      const known = this.#state?.data.members[key];
-      return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
-    });
+    return status
+      .current()
+      .members.filter(isCurrentMember)
+      .some(({ features = 0, key, learner }) => {
+        if (learner !== true) return false;
+        if (members.hasSaidLearner(key)) return !hasFeature(features, FEATURE.ringing);
+        const known = this.#state?.data.members[key];
+        return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
+      });
   }
 
   /** The user has read on, which the next receipt tells. */

@@ -2,6 +2,7 @@
 import { type Letter, recipientOf, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOfRing } from '../../../shared/push/notification.ts';
 import { type Alert, type DirectNews, type Ring, Ringer } from '../../../shared/push/ringer.ts';
@@ -17,12 +18,14 @@ import type { MailData, MailStore } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
 import type { PendingClaim, Ringing } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
-import { PostedRecords, type PostedRecordsDeps } from './posted-records.ts';
+import { RecordTracker, type RecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
 import { type PushRequest, WebPushClient } from './web-push-client.ts';
 
 /** How often the alerts that wait are looked at. */
 const POLL_MS = 1_000;
+/** An older record comes from a catch-up, and the computer that saw it first has rung for it. */
+const FRESH_MS = 10 * 60_000;
 /** Time for the join request of a direct chat to be posted, and for a first answer to follow the acceptance. */
 const DIRECT_MS = 3_000;
 
@@ -30,10 +33,12 @@ export interface PushSenderDeps extends Pick<
   SubscribersDeps,
   'group' | 'members' | 'readBy' | 'status'
 > {
-  readonly history: PostedRecordsDeps['history'];
+  readonly history: RecordTrackerDeps['history'];
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'isReadOnly' | 'timeouts'>;
   readonly log: Logger;
+  /** When this peer was opened, by the wall clock. */
+  readonly startedAt: number;
   readonly transport: PushTransport | null;
 }
 
@@ -48,7 +53,7 @@ export interface DirectPush {
 export class PushSender implements Ringing {
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
-  readonly #records: PostedRecords;
+  readonly #records: RecordTracker;
   readonly #subscribers: Subscribers;
   readonly #ringer: Ringer;
   readonly #client: WebPushClient | null;
@@ -63,7 +68,7 @@ export class PushSender implements Ringing {
     this.#deps = deps;
     this.#mail = mail;
     this.#client = transport && new WebPushClient(transport, log);
-    this.#records = new PostedRecords(deps);
+    this.#records = new RecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
     const takesPart = (): boolean =>
       !mail.isOut && !lifecycle.isReadOnly && roster.relays.length > 0;
@@ -111,6 +116,23 @@ export class PushSender implements Ringing {
     this.#afterLetter();
   }
 
+  /** Takes the replica's new records, for the pages whose subscription only computers have. */
+  hearReplica(records: readonly Message[]): void {
+    const sealed = [...this.#deps.members.push.all].filter(
+      ([key]) => !(key in this.#mail.subscriptions),
+    );
+    if (!this.canRing || sealed.length === 0) return;
+    // An author's computer that was on before this one has rung for its text.
+    const computers = new Set(sealed.flatMap(([, { recipients }]) => recipients));
+    const at = now();
+    const fresh = records.filter(
+      ({ author, sentAt }) =>
+        sentAt >= Math.max(at.wall - FRESH_MS, computers.has(author) ? this.#deps.startedAt : 0),
+    );
+    this.#ringer.hearForElected(this.#records.add(fresh, 'replica'), at);
+    this.#poll(false);
+  }
+
   admitted(device: PeerKey, subscription: Subscription): void {
     this.#subscribers.requested.set(device, subscription);
   }
@@ -118,7 +140,8 @@ export class PushSender implements Ringing {
   notifyDirect(device: PeerKey, { isDue, news, note }: DirectPush): void {
     const author = this.#deps.group.self;
     const alert = { kind: 'direct', id: note ?? null, author, news, isValid: isDue } as const;
-    if (note === undefined) this.#ringer.add(device, alert, now(), DIRECT_MS);
+    if (note === undefined || !(device in this.#mail.subscriptions))
+      this.#ringer.add(device, alert, now(), DIRECT_MS);
     else this.#unposted.set(device, alert);
     this.#afterLetter();
   }
@@ -129,7 +152,7 @@ export class PushSender implements Ringing {
   }
 
   #hear(letter: Letter): void {
-    if (this.canRing) this.#ringer.hear(this.#records.add(recordsIn(letter)), now());
+    if (this.canRing) this.#ringer.hear(this.#records.add(recordsIn(letter), 'letter'), now());
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */
@@ -145,7 +168,7 @@ export class PushSender implements Ringing {
 
   #afterLetter(): void {
     for (const [device, alert] of this.#unposted) {
-      if (!this.#records.has(alert.id ?? '')) continue;
+      if (!this.#records.isPosted(alert.id ?? '')) continue;
       this.#unposted.delete(device);
       this.#ringer.add(device, alert, now());
     }

@@ -2,6 +2,7 @@
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import { wallNow } from '../clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
 import type { PeerOptions } from '../node/peer-options.ts';
@@ -9,7 +10,7 @@ import type { RecordPublisher, RecordPublisherDeps } from './record-publisher.ts
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
 export type PushDeps = RecordPublisherDeps &
-  Omit<PushSenderDeps, 'readBy'> & {
+  Omit<PushSenderDeps, 'readBy' | 'startedAt'> & {
     readonly mailbox: Pick<Mailbox, 'setSubscription'>;
     readonly presence: PeerOptions['presence'];
   };
@@ -17,6 +18,7 @@ export type PushDeps = RecordPublisherDeps &
 export class Push {
   readonly #deps: PushDeps;
   readonly #readMarks = new Map<PeerKey, Seq>();
+  readonly #startedAt = wallNow();
   #publisher: Promise<RecordPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
 
@@ -48,13 +50,22 @@ export class Push {
     const readBy = (device: PeerKey): Seq =>
       (device === group.self ? presence?.readHere?.() : this.#readMarks.get(device)) ?? 0;
     return (this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender({ ...this.#deps, readBy }, roster, state),
+      ({ PushSender }) =>
+        new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, roster, state),
     ));
   };
 
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
-    if (delivered.length > 0 || events.length > 0 || status !== null)
-      void this.#publisher?.then((publisher) => publisher.reconcile());
+    if (delivered.length === 0 && events.length === 0 && status === null) return;
+    void this.#publisher?.then((publisher) => publisher.reconcile());
+    if (this.#deps.members.push.all.size === 0) return;
+    const pending = events.flatMap((event) =>
+      event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
+        ? [event.message]
+        : [],
+    );
+    const committed = delivered.filter((entry) => entry.kind === 'message');
+    void this.#sender?.then((sender) => sender.hearReplica([...committed, ...pending]));
   }
 }

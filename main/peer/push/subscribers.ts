@@ -8,14 +8,14 @@ import { decodeSubscription, type Subscription } from '../../../shared/push/subs
 import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
 import type { MailRoster, MailRosterDeps } from '../mailbox/mail-roster.ts';
-import type { PostedRecords } from './posted-records.ts';
+import type { RecordTracker } from './record-tracker.ts';
 
 export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members' | 'status'> {
   readonly mail: MailState;
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
-  readonly records: PostedRecords;
-  readonly roster: Pick<MailRoster, 'others'>;
+  readonly records: RecordTracker;
+  readonly roster: Pick<MailRoster, 'isShutOut'>;
   readonly sealer: Pick<Sealer, 'open'>;
 }
 
@@ -32,7 +32,18 @@ export class Subscribers {
   }
 
   all(): readonly Subscriber[] {
-    return this.#deps.roster.others.flatMap(({ member: { key } }) => {
+    const { group, mail, members, roster } = this.#deps;
+    const keys = new Set([
+      ...Object.keys(mail.subscriptions),
+      ...members.push.all.keys(),
+      ...this.requested.keys(),
+    ]);
+    const isOther = (key: PeerKey): boolean =>
+      key !== group.self &&
+      group.roster?.isMember(key) === true &&
+      !members.departed.has(key) &&
+      !roster.isShutOut(key);
+    return [...keys].filter(isOther).flatMap((key) => {
       const subscription = this.#subscriptionOf(key);
       return subscription === null || this.ended.has(subscription)
         ? []

@@ -1,4 +1,4 @@
-/** The newest records that letters have carried. Turns their texts into alerts, which later edits and deletions change. */
+/** The newest records, from letters or from the replica. Turns their texts into alerts, which later edits and deletions change. */
 import type { Head } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -10,14 +10,17 @@ import type { GroupState } from '../node/membership/group-state.ts';
 
 const RECORDS_MAX = 2_000;
 
-export interface PostedRecordsDeps {
+export interface RecordTrackerDeps {
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
   readonly history: Pick<History, 'find' | 'hasEffect'>;
 }
 
+type Source = 'letter' | 'replica';
+
 /** What is known about one id. A deletion or a hiding may come before its target. */
 interface Facts {
-  /** The author's previous record. Missing until a letter has carried this one. */
+  readonly sources: Set<Source>;
+  /** The author's previous record. */
   after?: MessageId | null;
   seq?: Seq;
   alert?: TextAlert;
@@ -27,25 +30,28 @@ interface Facts {
   deleters?: readonly PersonKey[];
 }
 
-export class PostedRecords {
-  readonly #deps: PostedRecordsDeps;
+export class RecordTracker {
+  readonly #deps: RecordTrackerDeps;
   readonly #facts = new Map<MessageId, Facts>();
   /** The replies whose addressee is not looked up yet, with their targets. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
   #resolving: Promise<unknown> = Promise.resolve();
 
-  constructor(deps: PostedRecordsDeps) {
+  constructor(deps: RecordTrackerDeps) {
     this.#deps = deps;
   }
 
-  /** Returns the texts that are new here. */
-  add(records: readonly (Message & { readonly seq?: Seq })[]): readonly TextAlert[] {
+  /** Returns the texts that this source brings for the first time. */
+  add(
+    records: readonly (Message & { readonly seq?: Seq })[],
+    source: Source,
+  ): readonly TextAlert[] {
     return records.flatMap((record) => {
       const facts = this.#factsOf(record.id);
       if (record.seq !== undefined) facts.seq = record.seq;
-      if (facts.after !== undefined) return [];
+      if (facts.sources.has(source)) return [];
       facts.after = record.after;
-      this.#apply(record, facts);
+      if (facts.sources.add(source).size === 1) this.#apply(record, facts);
       return facts.alert ?? [];
     });
   }
@@ -61,8 +67,8 @@ export class PostedRecords {
     await (this.#resolving = Promise.all([this.#resolving, ...lookups]).then(() => null));
   }
 
-  has(id: MessageId): boolean {
-    return this.#facts.get(id)?.after !== undefined;
+  isPosted(id: MessageId): boolean {
+    return this.#facts.get(id)?.sources.has('letter') === true;
   }
 
   /** Whether a device has a record, given how far it has the log, and its head for the record's author. */
@@ -75,7 +81,7 @@ export class PostedRecords {
   }
 
   #factsOf(id: MessageId): Facts {
-    const facts = this.#facts.get(id) ?? {};
+    const facts = this.#facts.get(id) ?? { sources: new Set() };
     this.#facts.set(id, facts);
     const [oldest = id] = this.#facts.keys();
     if (this.#facts.size > RECORDS_MAX) this.#facts.delete(oldest);

@@ -1,13 +1,13 @@
 /** Which texts may ring when their deletions and hidings arrive with them, or before them. */
 import { expect, test } from 'vitest';
 import { answers, deletes, hides, says } from '../../../shared/view/testing/log-builder.ts';
-import { PostedRecords } from './posted-records.ts';
+import { RecordTracker } from './record-tracker.ts';
 
 const [ADMIN, BEN, CLEO] = [1, 2, 3];
 
 /** Mia has written every message that is answered. */
-function postedRecords(isSigned = true) {
-  return new PostedRecords({
+function tracker(isSigned = true) {
+  return new RecordTracker({
     group: { roster: { isMember: () => true }, personOf: (key) => key },
     history: { find: async () => ({ author: 'mia' }), hasEffect: () => isSigned },
   });
@@ -24,7 +24,7 @@ test.each([
   ['a text after another member’s deletion', [deletes(3, CLEO, 2), text], ['text']],
   ['a text shown again', [hides(3, ADMIN, 2), hides(4, ADMIN, 2, false), text], ['text']],
 ])('%s', (_, messages, expected) => {
-  const alerts = postedRecords()
+  const alerts = tracker()
     .add(messages)
     .filter(({ isValid }) => isValid());
   expect(alerts.map((alert) => alert.text)).toEqual(expected);
@@ -32,21 +32,21 @@ test.each([
 
 test('an unsigned text is never pushed', () => {
   expect(
-    postedRecords(false)
+    tracker(false)
       .add([text])
       .map(({ isValid }) => isValid()),
   ).toEqual([false]);
 });
 
 test('a reply mentions the person that it answers, and is new only once', async () => {
-  const records = postedRecords();
+  const records = tracker();
   const alerts = records.add([reply, reply]);
   await records.resolveReplies();
   expect(alerts).toMatchObject([{ mentioned: ['mia'] }]);
 });
 
 test('a receipt covers a record by its seq, or by a head in its author’s chain', () => {
-  const records = postedRecords();
+  const records = tracker();
   records.add(
     ['a', 'b', 'c', 'd'].map((id, at) => ({
       ...text,
