@@ -26,7 +26,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const plan = (given = {}, log = []) => {
     const planning = machine.plan({
       ...{ now, pending, detached: new Set(), committed: new Set(), canWelcome: true },
-      ...{ hasQuorum: false, isPoster: true, isFlushing: false, readTo: 0 },
+      ...{ hasQuorum: false, isPoster: true, isFlushing: false, readTo: 0, ringDuty: 'none' },
       relays: machine.relays.map((url) => ({ url, state: 'read', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,

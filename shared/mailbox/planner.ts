@@ -2,6 +2,7 @@
 import { must } from '../assert.ts';
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
+import type { RingDuty } from '../push/ringer.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type Errand, IDLE_MS, type Pacing } from './pacing.ts';
@@ -51,8 +52,7 @@ export interface Situation {
   readonly canWelcome: boolean;
   /** It posts for the peers that it is connected to. */
   readonly isPoster: boolean;
-  /** It could ring phones for texts that no letter has claimed. */
-  readonly hasUnclaimed: boolean;
+  readonly ringDuty: RingDuty;
   /** It is about to stop, so nothing waits. */
   readonly isFlushing: boolean;
   /** Those of `MailMachine.relays`. */
@@ -163,7 +163,9 @@ export class Planner {
   #push(): Job | null {
     const { group, subscriptions } = this.#parts;
     const { relays } = group;
-    if (this.#isReady('ring', this.#situation.hasUnclaimed && this.#isAnyRead, this.#sharedDelayMs))
+    const { ringDuty } = this.#situation;
+    const ringDelayMs = ringDuty === 'own' ? 0 : TURN_MS + this.#sharedDelayMs;
+    if (this.#isReady('ring', ringDuty !== 'none' && this.#isAnyRead, ringDelayMs))
       return { kind: 'receipt', errand: 'ring', relays };
     const isFresh = subscriptions.fresh.length > 0;
     const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnyRead);

@@ -23,6 +23,7 @@ function group({ choices = {}, ...given } = {}) {
     for (const peer of peers) {
       for (const ring of peer.takeDue(now, false)) {
         rings.push(`${now.monotonic / 1_000} ${ring.shown.text} ×${ring.alerts.length}`);
+        if (service.reachesOthers) peer.sent(ring);
         if (service.isDown) peer.failed(ring, now);
       }
     }
@@ -38,6 +39,7 @@ function group({ choices = {}, ...given } = {}) {
     const id = String(++serial).padStart(8, '0');
     const alert = {
       kind: 'text',
+      author: 'cleo',
       id,
       text,
       sentAt: now.wall,
@@ -93,13 +95,13 @@ test('texts that no letter has claimed ring once, and never by a repost or after
   const texts = [hear('one'), hear('two')];
   const ids = texts.map(({ id }) => id);
   expect(post(ada, ids, 'none').claimed).toEqual([]);
-  expect(ben.hasUnclaimed(now)).toBe(true);
+  expect([ada.dutyOf('cleo', now), ben.dutyOf('ben', now)]).toEqual(['own', 'shared']);
   post(ben, [], 'all');
   pass(60);
   expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], rung: [] });
   const restarted = new Ringer(states[0], () => [mia]);
   restarted.hear(texts, now);
-  expect([restarted.hasUnclaimed(now), rings]).toEqual([false, ['0 two ×2']]);
+  expect([restarted.dutyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
 });
 
 test('two letters that cross do not silence each other', () => {
@@ -112,11 +114,11 @@ test('two letters that cross do not silence each other', () => {
   expect(rings).toHaveLength(2);
 });
 
-test.each([-3_600_000, 3_600_000])(
+test.each([-3_600_000, 20_000, 3_600_000])(
   'a claim from a clock that is off by %i ms throttles nothing',
   (offset) => {
     const { ada, now, rings, say } = group();
-    ada.read({ at: START + offset, claimed: [], rung: [0xaaaaaaaa] }, now);
+    ada.read({ at: START + offset, claimed: [], released: [], rung: [0xaaaaaaaa] }, now);
     say(ada, 'hi');
     expect(rings).toEqual(['0 hi ×1']);
   },
@@ -152,9 +154,9 @@ test('a text that is deleted while it waits gives way to the one before it', () 
   expect(rings).toEqual(['0 first ×1', '30 kept ×1']);
 });
 
-test('a push that fails is tried three more times', () => {
+test('a push that fails for one phone is tried three more times', () => {
   const { ada, pass, rings, say, service } = group();
-  service.isDown = true;
+  Object.assign(service, { isDown: true, reachesOthers: true });
   say(ada, 'hi');
   pass(600);
   expect(rings).toEqual([0, 3, 33, 153].map((at) => `${at} hi ×1`));
@@ -174,6 +176,48 @@ test.each([
 ])('an older page that is rung by %s ignores claims', (rungBy, count) => {
   const { ada, hear, now } = group({ rungBy });
   ada.hearForElected([hear('hi')], now);
-  ada.read({ at: START, claimed: [1], rung: [] }, now);
+  ada.read({ at: START, claimed: [1], released: [], rung: [] }, now);
   expect(ada.takeDue(now, true)).toHaveLength(count);
+});
+
+test('a text that rings nobody is released, and each peer tries it only once', () => {
+  const { ada, ben, now, pass, post, rings, say, service } = group();
+  const duties = () => [ada.dutyOf('ada', now), ben.dutyOf('ben', now)];
+  service.isDown = true;
+  say(ada, 'hi');
+  pass(3);
+  expect(duties()).toEqual(['own', 'none']);
+  post(ada, [], 'all');
+  expect(duties()).toEqual(['none', 'shared']);
+  post(ben, [], 'all');
+  pass(600);
+  post(ben, [], 'all');
+  expect([duties(), rings]).toEqual([['none', 'none'], [0, 3, 3, 6].map((at) => `${at} hi ×1`)]);
+});
+
+test.each([
+  [59, ['59 hi ×1']],
+  [60, []],
+])('a subscription that arrives %i s after a claim', (seconds, expected) => {
+  const { ada, ben, mia, pass, post, rings, say } = group({ rungBy: 'another-computer' });
+  say(ada, 'hi');
+  pass(seconds);
+  mia.rungBy = 'claimant';
+  post(ben, [], 'none');
+  post(ben, [], 'none');
+  expect(rings).toEqual(expected);
+});
+
+test('a peer that stops rings a connected page that has not confirmed, and its successor if it is gone', () => {
+  const { ada, now, say } = group({ isConnected: true });
+  say(ada, 'hi');
+  ada.gone(ada.takeDue(now, true)[0], now);
+  expect(ada.takeDue(now, true)).toMatchObject([{ shown: { text: 'hi' } }]);
+});
+
+test('the end of a mute does not ring for the texts within it', () => {
+  const { ada, hear, now, pass } = group({ choices: { mutedUntil: START + 5_000 } });
+  hear('hi');
+  pass(10);
+  expect(ada.dutyOf('ada', now)).toBe('none');
 });

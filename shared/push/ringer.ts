@@ -4,9 +4,10 @@
  * that can claims the text in a letter of its own.
  */
 import { recipientOf } from '../mailbox/letter.ts';
-import { DAY_MS, type Now, type RingState } from '../mailbox/state.ts';
+import type { Now, RingState } from '../mailbox/state.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
+import { ClaimLedger, TEXTS_MAX } from './claim-ledger.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
 
@@ -18,13 +19,12 @@ const CONNECTED_MS = 15_000;
 const ELSEWHERE_MS = 9_000;
 /** The waits before the further tries of a push that has failed. */
 const RETRIES_MS = [3_000, 30_000, 120_000];
-/** Older texts never ring, since their claims may be forgotten. */
-const AGE_MS_MAX = 3 * DAY_MS;
 /** Time for an open page's receipt to reach an elected computer. */
 const RECEIPT_MS = 3_000;
-/** The most claims that are remembered, and the most texts that wait for one or for a ring. */
-const CLAIMS_MAX = 2_000;
-const TEXTS_MAX = 500;
+/** A claim also covers the subscriptions that arrive within this time: its peer may be behind on its mail. */
+const LATE_MS = 60_000;
+/** A claim from further in the future comes from a wrong clock, and throttles nothing. */
+const SKEW_MS = 2_000;
 
 /** A step towards a direct chat, which has no subscription of its own until both people are in it. */
 export type DirectNews = { readonly chat: string } & (
@@ -69,6 +69,9 @@ export interface Subscriber {
   readonly knows: (alert: Alert) => boolean;
 }
 
+/** `shared`: other peers may see the same need, so each waits for its turn. */
+export type RingDuty = 'none' | 'own' | 'shared';
+
 export interface Ring {
   readonly subscriber: Subscriber;
   /** The newest mention, or else the newest alert. */
@@ -89,6 +92,14 @@ interface Batch {
   readonly failures: number;
 }
 
+interface OwnClaim {
+  readonly texts: readonly TextAlert[];
+  /** Monotonic. */
+  readonly at: number;
+  /** The devices for which the texts were queued. */
+  readonly served: Set<PeerKey>;
+}
+
 function isMention(alert: Alert, { person }: Subscriber): boolean {
   return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
 }
@@ -105,10 +116,11 @@ function wantedBy(subscriber: Subscriber, alerts: readonly Alert[], wall: number
 }
 
 export class Ringer {
-  readonly #state: RingState;
+  readonly #ledger: ClaimLedger<TextAlert>;
   readonly #subscribers: () => readonly Subscriber[];
-  #claimed: ReadonlySet<number>;
-  #unclaimed: readonly TextAlert[] = [];
+  #ownClaims: readonly OwnClaim[] = [];
+  /** The alerts for which a push service has accepted a push. */
+  readonly #sent = new WeakSet<Alert>();
   /** By `recipientOf`: when any peer last rang the device. */
   readonly #rungAt = new Map<number, number>();
   /** By device and kind of alert. */
@@ -116,9 +128,8 @@ export class Ringer {
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: RingState, subscribers: () => readonly Subscriber[]) {
-    this.#state = state;
+    this.#ledger = new ClaimLedger(state);
     this.#subscribers = subscribers;
-    this.#claimed = new Set(state.claimed);
   }
 
   /** While true, the host polls {@link takeDue}. */
@@ -128,11 +139,7 @@ export class Ringer {
 
   /** Takes each text once, from a letter that is read or about to be posted, before that letter's claim. */
   hear(texts: readonly TextAlert[], now: Now): void {
-    // The clock has been set back.
-    if (this.#state.since > now.wall) this.#state.since = now.wall - QUIET_MS;
-    const oldest = Math.max(this.#state.since, now.wall - AGE_MS_MAX);
-    const fresh = texts.filter(({ id, sentAt }) => sentAt >= oldest && !this.#isClaimed(id));
-    this.#unclaimed = [...this.#unclaimed, ...fresh].slice(-TEXTS_MAX);
+    this.#ledger.add(texts, now.wall);
   }
 
   /** Takes each text once, as it reaches the replica. The pages that an elected computer rings may get no letters. */
@@ -143,11 +150,13 @@ export class Ringer {
   }
 
   /** Takes the claim of a letter that was read. */
-  read({ at, claimed, rung }: RingClaim, now: Now): void {
-    const age = now.wall - at;
-    for (const device of Math.abs(age) < QUIET_MS ? rung : [])
+  read(claim: RingClaim, now: Now): void {
+    this.#serveLate(now);
+    if (claim.released.length > 0) this.#rungAt.clear();
+    const age = now.wall - claim.at;
+    for (const device of age > -SKEW_MS && age < QUIET_MS ? claim.rung : [])
       this.#rungAt.set(device, now.monotonic - Math.max(0, age));
-    if (this.#remember(claimed).length === 0 || !this.isWaiting) return;
+    if (!this.#ledger.apply(claim) || !this.isWaiting) return;
     // The claimant of the newest text rings after the silence.
     for (const subscriber of this.#rungBy('claimant')) {
       const key = `${subscriber.key} text`;
@@ -157,12 +166,18 @@ export class Ringer {
     }
   }
 
-  /** Whether a phone should ring for a text that no letter has claimed. */
-  hasUnclaimed({ wall }: Now): boolean {
-    if (this.#unclaimed.length === 0) return false;
-    return this.#rungBy('claimant').some(
-      (one) => !one.isConnected && wantedBy(one, this.#unclaimed, wall).length > 0,
-    );
+  /** Whether a letter is needed to claim or to release texts. */
+  dutyOf(self: PeerKey, { wall }: Now): RingDuty {
+    const { toRelease, unclaimed } = this.#ledger;
+    if (toRelease.size > 0) return 'own';
+    const wanted = (unclaimed.length === 0 ? [] : this.#rungBy('claimant'))
+      .filter(({ isConnected }) => !isConnected)
+      .flatMap((one) => {
+        const unmuted = unclaimed.filter(({ sentAt }) => !isMutedForNow(one.subscription, sentAt));
+        return wantedBy(one, unmuted, wall);
+      });
+    if (wanted.length === 0) return 'none';
+    return wanted.some(({ author }) => author === self) ? 'own' : 'shared';
   }
 
   /** The claim for a letter with these records. `scope` says which of the unclaimed texts it takes. Two claims that cross both ring. */
@@ -171,7 +186,7 @@ export class Ringer {
     scope: 'none' | 'carried' | 'all',
     now: Now,
   ): { readonly claim: RingClaim; readonly onStored: (storedAt: Now) => void } {
-    const texts = this.#unclaimed.filter(
+    const texts = this.#ledger.unclaimed.filter(
       ({ id }) => scope === 'all' || (scope === 'carried' && records.includes(id)),
     );
     const subscribers = this.#rungBy('claimant');
@@ -180,15 +195,24 @@ export class Ringer {
     const ringsNow = (one: Subscriber): boolean =>
       !one.isConnected &&
       wantedBy(one, texts, now.wall).some((text) => isMention(text, one) || !throttled.has(one));
-    const ids = [...records.filter((id) => this.#isClaimed(id)), ...texts.map(({ id }) => id)];
-    const claimed = ids.map(shortIdOf);
+    const claimed = texts.map(({ id }) => shortIdOf(id));
+    const repeated = records.filter((id) => this.#ledger.isClaimed(id)).map(shortIdOf);
+    const released = scope === 'none' ? [] : [...this.#ledger.toRelease];
     const rung = subscribers.filter(ringsNow).map(({ key }) => recipientOf(key));
     const onStored = (storedAt: Now): void => {
-      this.#remember(claimed);
+      this.#ledger.apply({ claimed, released: [] });
+      for (const id of released) this.#ledger.toRelease.delete(id);
       for (const one of subscribers)
         this.#enqueue(one.key, texts, storedAt, { isThrottled: throttled.has(one) });
+      const served = new Set(subscribers.map(({ key }) => key));
+      if (texts.length > 0)
+        this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, served }];
+      this.#serveLate(storedAt);
     };
-    return { claim: { at: now.wall, claimed, rung }, onStored };
+    return {
+      claim: { at: now.wall, claimed: [...repeated, ...claimed], released, rung },
+      onStored,
+    };
   }
 
   /** For an alert that no other peer knows of, and that therefore needs no claim in a letter. */
@@ -196,7 +220,7 @@ export class Ringer {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
   }
 
-  /** The rings to send now. A peer that `isStopping` waits only for the silence, and for a connected page. */
+  /** The rings to send now. A peer that `isStopping` waits only for the silence. */
   takeDue(now: Now, isStopping: boolean): readonly Ring[] {
     const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
     const rings: Ring[] = [];
@@ -205,7 +229,11 @@ export class Ringer {
       const subscriber = subscribers.get(device);
       const alerts = subscriber === undefined ? [] : wantedBy(subscriber, batch.alerts, now.wall);
       const newest = alerts.at(-1);
-      if (subscriber === undefined || newest === undefined || subscriber.isConnected) {
+      if (
+        subscriber === undefined ||
+        newest === undefined ||
+        (subscriber.isConnected && !isStopping)
+      ) {
         if (newest === undefined || now.monotonic >= lastAt + CONNECTED_MS)
           this.#batches.delete(key);
         continue;
@@ -223,37 +251,57 @@ export class Ringer {
     return rings;
   }
 
-  /** A later try may work. */
-  failed({ alerts, failures, subscriber }: Ring, now: Now): void {
-    const waitMs = RETRIES_MS[failures];
+  /** Report a request's accepted rings before its failed ones. */
+  sent({ alerts }: Ring): void {
+    for (const alert of alerts) this.#sent.add(alert);
+  }
+
+  /** The subscription has ended. Its successor may be in the mail. */
+  gone({ alerts, subscriber }: Ring, now: Now): void {
+    for (const { served, texts } of this.#ownClaims)
+      if (texts.some((one) => alerts.includes(one))) served.delete(subscriber.key);
+    this.#serveLate(now);
+  }
+
+  /** Tries again later. Texts that have rung nobody after the second try, or the last one, are released instead. */
+  failed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
     this.#rungAt.delete(recipientOf(subscriber.key));
+    const givesUp = subscriber.rungBy === 'claimant' && (failures > 0 || isStopping);
+    const isReleased = (one: Alert): one is TextAlert =>
+      givesUp && one.kind === 'text' && !this.#sent.has(one);
+    this.#ledger.release(alerts.filter(isReleased));
+    const waitMs = RETRIES_MS[failures];
     if (waitMs === undefined) return;
-    this.#enqueue(subscriber.key, alerts, now, {
-      notBefore: now.monotonic + waitMs,
-      failures: failures + 1,
-    });
+    const retry = { notBefore: now.monotonic + waitMs, failures: failures + 1 };
+    this.#enqueue(
+      subscriber.key,
+      alerts.filter((one) => !isReleased(one)),
+      now,
+      retry,
+    );
+  }
+
+  /** This peer has admitted a device, which has not missed the earlier texts. */
+  admitted(device: PeerKey): void {
+    for (const { served } of this.#ownClaims) served.add(device);
+  }
+
+  #serveLate(now: Now): void {
+    this.#ownClaims = this.#ownClaims.filter(({ at }) => now.monotonic - at < LATE_MS);
+    for (const { key } of this.#ownClaims.length === 0 ? [] : this.#rungBy('claimant')) {
+      for (const { served, texts } of this.#ownClaims) {
+        if (!served.has(key)) this.#enqueue(key, texts, now, {});
+        served.add(key);
+      }
+    }
   }
 
   #rungBy(ringer: Subscriber['rungBy']): readonly Subscriber[] {
     return this.#subscribers().filter(({ rungBy }) => rungBy === ringer);
   }
 
-  #isClaimed(id: MessageId): boolean {
-    return this.#claimed.has(shortIdOf(id));
-  }
-
   #isThrottled(device: PeerKey, { monotonic }: Now): boolean {
     return monotonic - (this.#rungAt.get(recipientOf(device)) ?? -Infinity) < QUIET_MS;
-  }
-
-  /** Returns the ids that were not claimed before. */
-  #remember(ids: readonly number[]): readonly number[] {
-    const added = ids.filter((id) => !this.#claimed.has(id));
-    if (added.length === 0) return added;
-    this.#state.claimed = [...this.#state.claimed, ...added].slice(-CLAIMS_MAX);
-    this.#claimed = new Set(this.#state.claimed);
-    this.#unclaimed = this.#unclaimed.filter(({ id }) => !this.#isClaimed(id));
-    return added;
   }
 
   #enqueue(

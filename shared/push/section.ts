@@ -1,7 +1,7 @@
 /**
  * The part of a letter that is about Web Push. It follows the other fields, where older apps don't look.
  *
- *     can ring 1 · time 8 · claimed · rung · held · count 1 · signed subscription …
+ *     can ring 1 · time 8 · claimed · released · rung · held · count 1 · signed subscription …
  */
 import type { PeerKey } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -29,6 +29,8 @@ export interface RingClaim {
   readonly at: number;
   /** The texts that the sender rings for, and those in the letter that a peer has rung for before; by {@link shortIdOf}. */
   readonly claimed: readonly number[];
+  /** The texts that the sender has claimed, and has failed to ring for. */
+  readonly released: readonly number[];
   /** The devices that the sender rings now, by `recipientOf`. */
   readonly rung: readonly number[];
 }
@@ -100,7 +102,7 @@ export function readSubscriptions(r: ByteReader): readonly SignedSubscription[] 
 export function writePushSection(w: ByteWriter, section: PushSection): void {
   w.u8(Number(section.canRing));
   w.u53(section.at);
-  for (const ids of [section.claimed, section.rung, section.held]) {
+  for (const ids of [section.claimed, section.released, section.rung, section.held]) {
     w.u16(ids.length);
     for (const id of ids) w.u32(id);
   }
@@ -113,6 +115,7 @@ export function readPushSection(r: ByteReader): PushSection {
     canRing: r.flag(),
     at: r.u53(),
     claimed: readIds(),
+    released: readIds(),
     rung: readIds(),
     held: readIds(),
     subscriptions: readSubscriptions(r),

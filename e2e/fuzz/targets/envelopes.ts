@@ -62,6 +62,17 @@ const entries = chain(epoch(1, 3), ['leader', messageOf(1, 1), messageOf(2, 1, 1
 );
 const full: Letter = {
   ...receiptOnly,
+  push: {
+    canRing: true,
+    at: 1,
+    claimed: [1],
+    released: [2],
+    rung: [3],
+    held: [4],
+    subscriptions: [
+      { owner: ada.identity.publicKey, version: 1, content: '{}', signature: 'ab'.repeat(64) },
+    ],
+  },
   run: { prev: POSITION_ZERO, prevHash: hash, entries },
   checkpoints: [{ by: keyOf(3), seq: 3, hash, signature }],
   messages: [messageOf(3, 2), messageOf(4, 2, 3)],

@@ -270,7 +270,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
     join: (learned) => startup.joinByMail(learned),
     onReadMark: (who, readTo) => push.onReceipt(who, readTo),
-    openRinging: (roster, state) => push.openRinging(roster, state),
+    openRinging: (host) => push.openRinging(host),
   });
   const push: Push = new Push({
     core,

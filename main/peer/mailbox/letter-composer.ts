@@ -135,7 +135,7 @@ export class LetterComposer {
   /** Asks the state machine what to post, and reads the entries that it wants to see. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<Situation, 'hasUnclaimed' | 'isFlushing' | 'relays'>,
+    given: Pick<Situation, 'isFlushing' | 'relays' | 'ringDuty'>,
   ): Promise<Decision> {
     const { detached, roster, state, store } = this.#deps;
     const heads = (pending.length === 0 ? [] : roster.absent)

@@ -47,7 +47,7 @@ export interface MailAdmitterDeps {
   /** A request was refused, because its invite has ended. */
   readonly onRefused: (admission: Admission) => void;
   /** The request is of a device that is admitted, by this peer or before. */
-  readonly onAdmitted: (request: JoinRequest) => void;
+  readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
 
 type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly turnAt: number };
@@ -165,13 +165,13 @@ export class MailAdmitter {
         // An earlier request of this peer may have admitted it.
         if (group.roster?.admittedDevices.has(admission.who) === true) {
           this.#takeGreetings(keys.member, greetings);
-          onAdmitted(request);
+          onAdmitted(request, false);
         } else {
           onRefused(admission);
         }
         continue;
       }
-      onAdmitted(request);
+      onAdmitted(request, true);
       // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
       void outbox.sendSilently(
         admissionTypeOf(admission),

@@ -164,12 +164,12 @@ export class MailPoster {
 
   async #plan(): Promise<Planned | null> {
     const { composer, ringing, roster, state, viewOf } = this.#deps;
-    const hasUnclaimed = await ringing.hasUnclaimed();
+    const ringDuty = await ringing.duty();
     const snapshot = roster.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
     const relays = state.machine.relays.map(viewOf);
     const job = await composer.decide(snapshot, {
-      hasUnclaimed,
+      ringDuty,
       isFlushing: this.#flushes > 0,
       relays,
     });
@@ -192,6 +192,9 @@ export class MailPoster {
         // Whatever has become due meanwhile takes this place in the queue.
         priority: () => (this.#isWoken ? 'text' : PRIORITIES[errand]),
         signal: abort.signal,
+        onFirstCopy: () => {
+          if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.ring();
+        },
         build: async () => {
           built.outgoing ??= await this.#prepare(relays);
           return built.outgoing && this.#seal(built.outgoing, events.length);
@@ -208,7 +211,6 @@ export class MailPoster {
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
     state.changed();
     if (!isStored) return false;
-    outgoing.ring();
     onStored();
     return true;
   }

@@ -185,9 +185,9 @@ export class MailService {
       outbox,
       roster,
       sealer,
-      onAdmitted: ({ admission, signed, subscription }) => {
+      onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
         if (signed !== undefined) this.#pushSubscriptions.merge([signed]);
-        else if (subscription !== undefined) ringing.admitted(admission.who, subscription);
+        if (isByThisPeer) ringing.admitted(admission.who, subscription);
       },
       onBanned: () => this.#bans.post(),
       onRefused: (admission) => this.#refusals.add(admission),
@@ -257,6 +257,7 @@ export class MailService {
     // A post may wait for the rate limit until the caller gives up.
     await Promise.all([this.#owner.ringing.flush(), this.#poster.flush()]);
     await this.#owner.ringing.flush();
+    if ((await this.#owner.ringing.duty()) === 'own') await this.#poster.flush();
     await this.#notices.flush();
   }
 

@@ -355,7 +355,7 @@ export class Mailbox {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'it takes part').relays(),
-      this.#deps.openRinging(this.#roster, state),
+      this.#deps.openRinging({ roster: this.#roster, state, wake: () => this.#service?.wake() }),
     ]);
     if (this.#isClosed) return;
     const owner = {

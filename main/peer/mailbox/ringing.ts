@@ -2,6 +2,7 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import type { RingDuty } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { MailRoster } from './mail-roster.ts';
@@ -15,16 +16,23 @@ export interface PendingClaim {
 
 export interface Ringing {
   readonly canRing: boolean;
-  /** Whether a letter is needed just to claim texts. */
-  readonly hasUnclaimed: () => Promise<boolean>;
+  /** Whether a letter is needed just to claim or to release texts. */
+  readonly duty: () => Promise<RingDuty>;
   /** For a letter that is about to be signed. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
   readonly read: (letter: Letter) => void;
-  /** This peer has admitted a browser whose join request has this subscription. */
-  readonly admitted: (device: PeerKey, subscription: Subscription) => void;
+  /** This peer admits a device, whose join request may have a subscription. */
+  readonly admitted: (device: PeerKey, subscription: Subscription | undefined) => void;
   /** Resolves once the due pushes are sent. */
   readonly flush: () => Promise<void>;
 }
 
-export type OpenRinging = (roster: MailRoster, state: MailStore) => Promise<Ringing>;
+export interface RingingHost {
+  readonly roster: MailRoster;
+  readonly state: MailStore;
+  /** The duty may have changed. */
+  readonly wake: () => void;
+}
+
+export type OpenRinging = (host: RingingHost) => Promise<Ringing>;

@@ -5,7 +5,13 @@ import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOfRing } from '../../../shared/push/notification.ts';
-import { type Alert, type DirectNews, type Ring, Ringer } from '../../../shared/push/ringer.ts';
+import {
+  type Alert,
+  type DirectNews,
+  type Ring,
+  type RingDuty,
+  Ringer,
+} from '../../../shared/push/ringer.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import { base64UrlOf } from '../bytes.ts';
@@ -13,14 +19,13 @@ import { hmac, type Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
-import type { MailRoster } from '../mailbox/mail-roster.ts';
-import type { MailData, MailStore } from '../mailbox/mail-store.ts';
+import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
-import type { PendingClaim, Ringing } from '../mailbox/ringing.ts';
+import type { PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
 import { RecordTracker, type RecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
-import { type PushRequest, WebPushClient } from './web-push-client.ts';
+import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-client.ts';
 
 /** How often the alerts that wait are looked at. */
 const POLL_MS = 1_000;
@@ -53,6 +58,7 @@ export interface DirectPush {
 export class PushSender implements Ringing {
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
+  readonly #wakeMailbox: () => void;
   readonly #records: RecordTracker;
   readonly #subscribers: Subscribers;
   readonly #ringer: Ringer;
@@ -62,11 +68,12 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, roster: MailRoster, { data: mail }: MailStore) {
+  constructor(deps: PushSenderDeps, { roster, state: { data: mail }, wake }: RingingHost) {
     const { identity, lifecycle, log, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;
     this.#mail = mail;
+    this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, log);
     this.#records = new RecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
@@ -81,9 +88,9 @@ export class PushSender implements Ringing {
     return this.#client !== null;
   }
 
-  async hasUnclaimed(): Promise<boolean> {
+  async duty(): Promise<RingDuty> {
     await this.#records.resolveReplies();
-    return this.#ringer.hasUnclaimed(now());
+    return this.#ringer.dutyOf(this.#deps.group.self, now());
   }
 
   async claim(job: Job, letter: Letter): Promise<PendingClaim> {
@@ -133,8 +140,9 @@ export class PushSender implements Ringing {
     this.#poll(false);
   }
 
-  admitted(device: PeerKey, subscription: Subscription): void {
-    this.#subscribers.requested.set(device, subscription);
+  admitted(device: PeerKey, subscription: Subscription | undefined): void {
+    this.#ringer.admitted(device);
+    if (subscription !== undefined) this.#subscribers.requested.set(device, subscription);
   }
 
   notifyDirect(device: PeerKey, { isDue, news, note }: DirectPush): void {
@@ -147,6 +155,8 @@ export class PushSender implements Ringing {
   }
 
   async flush(): Promise<void> {
+    // A push under way may fail, and then gets its last try.
+    await Promise.all(this.#sending);
     this.#poll(true);
     await Promise.all(this.#sending);
   }
@@ -192,11 +202,15 @@ export class PushSender implements Ringing {
     const rings = this.#ringer.takeDue(now(), isStopping);
     if (rings.length === 0 || this.#client === null) return;
     const outcomes = await this.#client.send(rings.map((ring) => this.#requestOf(ring)));
-    for (const [index, ring] of rings.entries()) {
-      if (outcomes[index] === 'failed') this.#ringer.failed(ring, now());
-      else if (outcomes[index] !== 'sent')
-        this.#subscribers.ended.add(ring.subscriber.subscription);
+    const ringsWith = (...wanted: readonly PushOutcome[]): readonly Ring[] =>
+      rings.filter((_, index) => wanted.includes(outcomes[index] ?? 'failed'));
+    for (const ring of ringsWith('sent')) this.#ringer.sent(ring);
+    for (const ring of ringsWith('failed')) this.#ringer.failed(ring, now(), isStopping);
+    for (const ring of ringsWith('gone', 'forbidden')) {
+      this.#subscribers.ended.add(ring.subscriber.subscription);
+      this.#ringer.gone(ring, now());
     }
+    if (outcomes.includes('failed')) this.#wakeMailbox();
     this.#poll(false);
   }
 

@@ -45,13 +45,13 @@ export class Push {
     void this.#sender?.then((sender) => sender.notifyDirect(device, push));
   }
 
-  readonly openRinging: OpenRinging = (roster, state) => {
+  readonly openRinging: OpenRinging = (host) => {
     const { group, presence } = this.#deps;
     const readBy = (device: PeerKey): Seq =>
       (device === group.self ? presence?.readHere?.() : this.#readMarks.get(device)) ?? 0;
     return (this.#sender ??= import('./push-sender.ts').then(
       ({ PushSender }) =>
-        new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, roster, state),
+        new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, host),
     ));
   };
 

@@ -1,61 +1,26 @@
 /** A seeded day of a club on real peers: phones that are never online together, and a laptop in the evening. */
 import { expect, test } from 'vitest';
 import { Random } from '../../../shared/random.ts';
-import { startForwarder } from '../../../web/forwarder/testing/start-forwarder.ts';
-import { forwardingTransport } from '../../../web/peer/worker/forwarding-transport.ts';
-import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { letPass, namesAt, quit, World } from '../mailbox/stories/testing/world.ts';
+import { letPass, quit } from '../mailbox/stories/testing/world.ts';
 import { until, valueOf } from '../node/testing/peers.ts';
-import { openLocalStore } from '../storage/testing/local-store.ts';
-import { ringsAt, subscriptionOf } from './testing/phones.ts';
+import { startClub } from './testing/club.ts';
+import { ringsAt } from './testing/phones.ts';
 
 /** `LOCKSTEP_DAY=30,100` runs the size of docs/figures.md. */
 const [PHONES, MESSAGES] = (process.env.LOCKSTEP_DAY ?? '8,20').split(',').map(Number);
 /** So many phones are never opened after their join request. */
 const SLEEPERS = 3;
-const QUICK = { openStore: openLocalStore };
 
 test(
   'every phone rings once for each text after a silence, and for each mention',
   { timeout: MESSAGES * 15_000 },
   async () => {
-    const [random, world, service] = [
-      new Random(1),
-      await World.create(),
-      await MockPushService.start(),
-    ];
-    const forwarder = await startForwarder();
-    const laptop = world.person(100, 'Ada');
-    const founder = await laptop.start(QUICK);
-    await until(() => expect(founder.status().mailbox?.state).toBe('on'));
-    const { link: invite } = valueOf(
-      await founder.membership.makeInvite({ until: 0, uses: PHONES }),
-    );
-    await quit(founder);
-    const asPhone = {
-      ...QUICK,
-      invite,
-      learner: true,
-      pushTransport: forwardingTransport(forwarder.url),
-    };
+    const random = new Random(1);
+    const { addPhone, forwarder, openLaptop, service, world } = await startClub();
     const phones = [];
     for (let id = 1; id <= PHONES; id++) {
-      const [person, target] = [world.person(id, `Phone${id}x`), await service.newTarget()];
       const level = id % 4 === 0 ? 'calls' : 'all';
-      const asking = await person.start(asPhone);
-      await asking.push.publish(subscriptionOf(target, { level }));
-      await until(async () => {
-        await asking.mailbox.flush();
-        expect(asking.status().mailbox?.isRequestPosted).toBe(true);
-      });
-      await asking.leave();
-      const admitter = await laptop.startAndRead(QUICK);
-      await until(async () => {
-        await admitter.mailbox.flush();
-        expect(ringsAt(service, target)).toEqual(['You are in!']);
-      });
-      await quit(admitter);
-      phones.push({ person, target, level, due: ['You are in!'] });
+      phones.push({ ...(await addPhone(`Phone${id}x`, { level })), level, due: ['You are in!'] });
     }
 
     const posted = world.watch();
@@ -66,15 +31,13 @@ test(
       const others = phones.filter((one) => one !== writer);
       const mentioned = random.chance(0.2) ? random.pick(others) : null;
       const text = `Text ${index}.${mentioned === null ? '' : ` @${mentioned.person.name}`}`;
-      const peer = await writer.person.startAndRead(asPhone);
-      await until(() => expect(namesAt(peer)).toHaveLength(PHONES + 1));
+      const peer = await writer.open();
       valueOf(await peer.messages.sendMessage(text));
       await quit(peer);
       for (const one of others)
         if (one === mentioned || (isAfterSilence && one.level === 'all'))
           one.due.push(`${writer.person.name}: ${text}`);
-      if (index >= 0.8 * MESSAGES && index < 0.9 * MESSAGES)
-        await quit(await laptop.startAndRead(QUICK));
+      if (index >= 0.8 * MESSAGES && index < 0.9 * MESSAGES) await quit(await openLaptop());
     }
 
     const totals = () => {

@@ -291,7 +291,7 @@ export class Visit {
       committed: new Set(log.map(({ id }) => id)),
       relays: this.#world.relays.filter(({ url }) => this.#keys.has(url)).map(viewOf),
       canWelcome: true,
-      hasUnclaimed: false,
+      ringDuty: 'none',
       readTo: 0,
     });
     let step = planning.next([]);

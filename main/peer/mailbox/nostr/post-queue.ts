@@ -134,12 +134,14 @@ export class PostQueue {
     const tried = new Set(targets);
     /** The addresses that hold a copy, or are being given one. */
     const taken = new Set(targets.map(({ url }) => addressOf(url)));
+    let copies = 0;
     const place = async (relay: RelayConnection): Promise<string[]> => {
       const previous = this.#writes.get(relay) ?? Promise.resolve(true);
       const written = previous.then(() => write(relay, event, signer));
       this.#writes.set(relay, written);
       const isPlaced =
         (await written) && (kind === EPHEMERAL_KIND || (await readBack(relay, event.id)));
+      if (isPlaced && ++copies === 1) request.onFirstCopy?.();
       if (isPlaced) return [relay.url];
       taken.delete(addressOf(relay.url));
       const [substitute] = this.#ready(

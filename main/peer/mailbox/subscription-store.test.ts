@@ -1,0 +1,32 @@
+import { expect, test, vi } from 'vitest';
+import { createIdentity } from '../keys/identity.ts';
+import { SubscriptionStore } from './subscription-store.ts';
+
+function device() {
+  const [identity, data, removed] = [createIdentity(), { subscriptions: {} }, new Set()];
+  const store = new SubscriptionStore({
+    group: { roster: { isMember: () => true, removed } },
+    identity,
+    members: { departed: new Set() },
+    state: { data, changed: vi.fn() },
+  });
+  const sign = (subscription) =>
+    store.setOwn(subscription) && data.subscriptions[identity.publicKey];
+  return { all: () => Object.values(data.subscriptions), removed, sign, store };
+}
+
+test('only its owner can replace or withdraw a subscription, and a removal forgets it', () => {
+  const [mia, ben] = [device(), device()];
+  const [first, same, withdrawal] = [
+    mia.sign({ tag: 'g' }),
+    mia.sign({ tag: 'g' }),
+    mia.sign(null),
+  ];
+  ben.store.merge([first, { ...first, version: first.version + 9, content: '' }]);
+  expect([same, ben.all()]).toEqual([false, [first]]);
+  ben.store.merge([withdrawal, first]);
+  expect(ben.all()).toEqual([withdrawal]);
+  ben.removed.add(first.owner);
+  ben.store.prune();
+  expect(ben.all()).toEqual([]);
+});

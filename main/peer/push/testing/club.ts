@@ -1,0 +1,54 @@
+/** Ada's laptop and phones that join by mail, as real peers, with relays, a forwarder and a push service. */
+import { expect } from 'vitest';
+import type { Subscription } from '../../../../shared/push/subscription.ts';
+import { startForwarder } from '../../../../web/forwarder/testing/start-forwarder.ts';
+import { forwardingTransport } from '../../../../web/peer/worker/forwarding-transport.ts';
+import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
+import type { PeerOptions } from '../../assembly/peer.ts';
+import { namesAt, quit, World } from '../../mailbox/stories/testing/world.ts';
+import { until, valueOf } from '../../node/testing/peers.ts';
+import { openLocalStore as openStore } from '../../storage/testing/local-store.ts';
+import { ringsAt, subscriptionOf } from './phones.ts';
+
+export async function startClub() {
+  const [world, service] = [await World.create(), await MockPushService.start()];
+  const [forwarder, laptop] = [await startForwarder(), world.person(100, 'Ada')];
+  const openLaptop = (given: Partial<PeerOptions> = {}) =>
+    laptop.startAndRead({ openStore, ...given });
+  const founder = await openLaptop();
+  const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 0 }));
+  await quit(founder);
+  const asPhone = {
+    openStore,
+    invite,
+    learner: true,
+    pushTransport: forwardingTransport(forwarder.url),
+  };
+  let phones = 0;
+
+  /** It asks to join and is closed. Resolves once the laptop has admitted and rung it. */
+  async function addPhone(name: string, choices: Partial<Subscription> = {}) {
+    const [person, target] = [world.person(++phones, name), await service.newTarget()];
+    const asking = await person.start(asPhone);
+    await asking.push.publish(subscriptionOf(target, choices));
+    await until(async () => {
+      await asking.mailbox.flush();
+      expect(asking.status().mailbox?.isRequestPosted).toBe(true);
+    });
+    await asking.leave();
+    const admitter = await openLaptop();
+    await until(async () => {
+      await admitter.mailbox.flush();
+      expect(ringsAt(service, target)).toEqual(['You are in!']);
+    });
+    await quit(admitter);
+    const open = async (given: Partial<PeerOptions> = {}) => {
+      const peer = await person.startAndRead({ ...asPhone, ...given });
+      await until(() => expect(namesAt(peer)).toHaveLength(phones + 1));
+      return peer;
+    };
+    return { open, person, target, rings: () => ringsAt(service, target).slice(1) };
+  }
+
+  return { addPhone, asPhone, forwarder, openLaptop, service, world };
+}

@@ -1,0 +1,60 @@
+/** Which recent texts a peer has claimed to ring for. A claim whose pushes have all failed is released to the other peers. */
+import { DAY_MS, type RingState } from '../mailbox/state.ts';
+import type { MessageId } from '../model.ts';
+import { type RingClaim, shortIdOf } from './section.ts';
+
+/** Older texts never ring, since their claims may be forgotten. */
+const AGE_MS_MAX = 3 * DAY_MS;
+const CLAIMS_MAX = 2_000;
+export const TEXTS_MAX = 500;
+/** After the clock was set back, texts of this age still ring. */
+const SET_BACK_MS = 30_000;
+
+export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {
+  /** The claims that this peer has given up, until a letter says so. */
+  readonly toRelease = new Set<number>();
+  readonly #state: RingState;
+  #claimed: Set<number>;
+  /** The texts that this peer may claim, now or after a release. */
+  #texts: readonly Text[] = [];
+
+  /** Changes `state` in place, which the host persists. */
+  constructor(state: RingState) {
+    this.#state = state;
+    this.#claimed = new Set(state.claimed);
+  }
+
+  get unclaimed(): readonly Text[] {
+    return this.#texts.filter(({ id }) => !this.isClaimed(id));
+  }
+
+  isClaimed(id: MessageId): boolean {
+    return this.#claimed.has(shortIdOf(id));
+  }
+
+  add(texts: readonly Text[], wall: number): void {
+    if (this.#state.since > wall) this.#state.since = wall - SET_BACK_MS;
+    const oldest = Math.max(this.#state.since, wall - AGE_MS_MAX);
+    this.#texts = [...this.#texts, ...texts]
+      .filter(({ sentAt }) => sentAt >= oldest)
+      .slice(-TEXTS_MAX);
+  }
+
+  /** Returns whether a text is newly claimed. */
+  apply({ claimed, released }: Pick<RingClaim, 'claimed' | 'released'>): boolean {
+    const added = claimed.filter((id) => !this.#claimed.has(id));
+    if (added.length === 0 && released.length === 0) return false;
+    for (const id of released) this.#claimed.delete(id);
+    this.#state.claimed = [...this.#claimed, ...added].slice(-CLAIMS_MAX);
+    this.#claimed = new Set(this.#state.claimed);
+    return added.length > 0;
+  }
+
+  /** This peer does not claim them again in this run, so two peers that fail don't pass them back and forth. */
+  release(texts: readonly Text[]): void {
+    const released = texts.map(({ id }) => shortIdOf(id));
+    this.apply({ claimed: [], released });
+    for (const id of released) this.toRelease.add(id);
+    this.#texts = this.#texts.filter((one) => !texts.includes(one));
+  }
+}
