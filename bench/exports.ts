@@ -36,7 +36,7 @@ const view = views.open({
   folder,
   group: GROUP_ID,
   self: '00'.repeat(32),
-  isCut: false,
+  wasTruncated: false,
   read: async (from) => ({
     packed: await store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     decided: NOTHING_DECIDED,

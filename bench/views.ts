@@ -51,7 +51,7 @@ function open(views: ViewClient, store: LogStore): Opened {
     folder,
     group: GROUP_ID,
     self: '00'.repeat(32),
-    isCut: false,
+    wasTruncated: false,
     read: async (from) => ({
       packed: await store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
       decided: NOTHING_DECIDED,

@@ -39,7 +39,7 @@ const departures: Case = (size) => {
   const body = unsigned(DEPARTURE, new Uint8Array(0));
   const entries = times(size, (n) => ({ ...messageOf(n, n), seq: n, body }));
   const profile = new GroupProfile(() => true);
-  return () => entries.map((entry) => profile.noteFinal(entry));
+  return () => entries.map((entry) => profile.applyCommitted(entry));
 };
 
 const reactions: Case = (size) => {
@@ -72,12 +72,12 @@ const deletedEdits: Case = (size) => {
   const projector = new Projector(
     { folder: mkdtempSync(join(root, 'group-')), group: GROUP, self: identity.publicKey },
     {
-      wants: (from) => {
+      requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));
         setImmediate(() => projector.take({ packed, decided: NOTHING_DECIDED, clocks: NO_CLOCKS }));
       },
       changed: ({ seq }) => void (applied = seq),
-      rebuilds: () => undefined,
+      onRebuild: () => undefined,
       failed: ({ message }) => {
         throw new Error(message);
       },

@@ -33,7 +33,7 @@ const founder = authors[0] as Identity;
 const theGroup = groupOf({
   founder: founder.publicKey,
   salt: new Uint8Array(16).fill(7),
-  branch: null,
+  fork: null,
 });
 
 export const GROUP_ID = theGroup.id;

@@ -220,7 +220,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const services = openGroups(line, store, views, { isFocused, emit, toFront });
-  const { manager, neighbours, pages, room, windowSession } = services;
+  const { manager, discovery, pages, room, windowSession } = services;
   const tray = openTray(store, toFront);
   const sleepBlocker = keepAwake(store);
   const run = (command: UiCommand): void => {
@@ -240,7 +240,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
       setMenu(menu);
     }
     applyTextSize(window, now);
-    for (const part of [manager, neighbours, tray, sleepBlocker]) void part.renew();
+    for (const part of [manager, discovery, tray, sleepBlocker]) void part.applySettings();
     void room.evictToLimit();
     applyToSystem(now, before, loginArgs);
   };
@@ -259,7 +259,7 @@ function boot(line: CommandLine, root: string, store: SettingsStore, views: View
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.hasPlace(),
-    takeUpdate: () =>
+    installUpdate: () =>
       services.updates.take(() => void openExternalLink(releases ?? '', window.webContents, log)),
   });
   // For `lockstep backup`.
@@ -298,19 +298,20 @@ function openGroups(
     show: (announcement) => notifications.show(announcement),
     hide: (group) => notifications.hide(group),
   });
-  const neighbours = new AppDiscovery({
+  const discovery = new AppDiscovery({
     log,
     isWanted: () => store.settings().nearby,
     startsLate: hasFirewallPrompt(),
     inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
-    asked: (group, name) => notifier.asked(group, manager.get(group)?.card().name ?? '', name),
+    asked: (group, name) =>
+      notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.enterAs(link, name),
     changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
   const relaySupply = relaySupplyFor(line, store.folder);
-  const around = { nearby: neighbours, room, mailbox: relaySupply, webRtc: openWebRtc() };
+  const around = { nearby: discovery, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const manager = new GroupManager({
@@ -348,7 +349,7 @@ function openGroups(
     user,
     manager,
     store,
-    neighbours,
+    discovery,
     version: app.getVersion(),
     prefill: prefillFrom(line),
     update: () => updates.found,
@@ -359,13 +360,13 @@ function openGroups(
     statusPolls: new SharedTimer(statusPollMs),
     send: window.emit,
   });
-  neighbours.renew();
+  discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
   windowSession.wait(withTimeout(firstStep, firstGroupTimeoutMs));
   return {
     manager,
-    neighbours,
+    discovery,
     notifications,
     pages,
     rest,
@@ -471,7 +472,7 @@ function openTray(store: SettingsStore, open: () => void): TrayIcon {
     open,
     quit: () => app.quit(),
   });
-  void tray.renew();
+  void tray.applySettings();
   return tray;
 }
 
@@ -482,7 +483,7 @@ function keepAwake(store: SettingsStore): SleepBlocker {
     isWanted: () => store.settings().alwaysOn === true,
     isOnBattery: () => powerMonitor.isOnBatteryPower() || isDischarging(),
   });
-  sleepBlocker.renew();
+  sleepBlocker.applySettings();
   return sleepBlocker;
 }
 

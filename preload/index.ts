@@ -19,7 +19,7 @@ const bridge = {
   ...Object.fromEntries(
     REQUEST_NAMES.map((name) => [name, (args: unknown) => ipcRenderer.invoke(name, args)]),
   ),
-  hear: (listener: (event: RendererEvent) => void) => {
+  subscribe: (listener: (event: RendererEvent) => void) => {
     // Electron's event object is not passed on: its `sender` would expose all of ipcRenderer.
     const forward = (_event: unknown, event: RendererEvent): void => listener(event);
     ipcRenderer.on(EVENTS, forward);

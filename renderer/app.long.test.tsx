@@ -331,7 +331,7 @@ describe('the conversation', () => {
   test('a pending join is shown above the new member’s first message', async () => {
     const admits = (id: number) =>
       waitingMessage('', { said: { kind: 'admission', who: keyOf(id), invite: {} } as Payload });
-    const waiting = [
+    const pending = [
       admits(2),
       waitingMessage('Hello', { author: keyOf(2) }),
       admits(3),
@@ -341,7 +341,7 @@ describe('the conversation', () => {
       ...{ ...member(id), voter: id === 1 },
       ...(id !== 1 && { invitedBy: keyOf(1) }),
     }));
-    show({ snapshot: { ...conversation({ members }), waiting } });
+    show({ snapshot: { ...conversation({ members }), pending } });
     expect((await screen.findByRole('log')).textContent).toMatch(
       /TodayBen Okafor joined, invited by Ann.*HelloChiara joined, invited by Ann$/,
     );
@@ -851,7 +851,7 @@ describe('the details panel', () => {
     fake.answers.snapshot = { ...lone, phase: { ...openPhase(), goneOnBy: keyOf(2) } };
     act(() => fake.emit('phase-changed', fake.answers.snapshot.phase));
     await userEvent.click(await screen.findByRole('button', { name: 'Come along' }));
-    expect(asked(fake, 'goOn')).toMatchObject([{ how: 'alone' }, { how: 'along' }]);
+    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'alone' }, { how: 'along' }]);
     expect(screen.queryByRole('button', { name: 'What if they never come back?' })).toBeNull();
   });
 
@@ -862,7 +862,7 @@ describe('the details panel', () => {
     await userEvent.click(screen.getByRole('button', { name: t.goingOn.alone }));
     screen.getByRole('dialog', { name: t.goingOn.oldCopyTitle });
     await userEvent.click(screen.getByRole('button', { name: t.goingOn.goOn }));
-    expect(asked(fake, 'goOn')).toMatchObject([{ how: 'alone' }]);
+    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'alone' }]);
   });
 
   test('a fork by an unknown member is attributed to the group', async () => {
@@ -1067,7 +1067,7 @@ test('an update is announced below the groups, and starts with a click', async (
   await userEvent.click(await screen.findByRole('button', { name: 'Version 2.0.0 is here' }));
   expect(screen.getByText('Groups have a gallery.')).toBeTruthy();
   await userEvent.click(screen.getByRole('button', { name: 'Start it now' }));
-  expect(asked(fake, 'takeUpdate')).toEqual([{}]);
+  expect(asked(fake, 'installUpdate')).toEqual([{}]);
 });
 
 test('choosing German translates the whole window immediately', async () => {

@@ -499,7 +499,7 @@ export type PeerEvent =
       readonly by: PersonKey;
       /** This peer was connected to that member at the time, so the user need not be asked. */
       readonly isHere: boolean;
-      /** The roots from which the fork's group id derives; pass them as `goOn` when reopening. */
+      /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */
       readonly roots: Uint8Array;
     }
   /** A file's download has progressed, or the file is gone. Throttled to four events per second. */

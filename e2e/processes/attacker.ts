@@ -85,7 +85,7 @@ export async function claimAdmission(
   const { group, ticket } = parsed.value;
   const roots = await rootsShownTo(await connectRaw(victim, { id }));
   const credentials = (who: PeerKey): Credentials => {
-    return { kind: 'member', roots, seq: 0, way: [admissionFromTicket(ticket, who)] };
+    return { kind: 'member', roots, seq: 0, inviteChain: [admissionFromTicket(ticket, who)] };
   };
   const peer = await RawPeer.dial({ id, port, group, credentials });
   return { outcome: await peer.join(), peer };
@@ -268,7 +268,7 @@ function signed(by: Identity, { author, group, text, type }: Said): Message {
   const draft = { type, salt: secureRandomBytes(SALT_BYTES), content: Buffer.from(text) };
   const digest = digestOfUnsigned(sha256, saying, draft);
   const signature = by.sign(recordSignedBytes(digest));
-  const body = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
+  const body = encodeRecord(draft, { leafIndex: 0, path: new Uint8Array(0), signature });
   return { id: recordId(sentAt, digest), author, after, sentAt, body };
 }
 

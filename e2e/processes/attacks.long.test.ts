@@ -140,7 +140,7 @@ describe('with an old invite', () => {
       closing.push(() => link.destroy());
       await group.final([1], group.send(1, 1));
       for (let i = 0; i < 10; i++) {
-        link.write(sealFrame(encodePresence({ kind: 'call-me' }, HEADER_BYTES)));
+        link.write(sealFrame(encodePresence({ kind: 'dial-back' }, HEADER_BYTES)));
         await pause(50);
       }
       await hasRead(link);

@@ -47,7 +47,11 @@ function spam(group: Uint8Array, author: string, n: number): Message {
   const sentAt = Date.now();
   const draft = { type: TEXT, salt: new Uint8Array(SALT_BYTES), content: Buffer.from(`spam ${n}`) };
   const digest = digestOfUnsigned(sha256, { group, author, after: null, sentAt }, draft);
-  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
+  const proof = {
+    leafIndex: 0,
+    path: new Uint8Array(0),
+    signature: new Uint8Array(SIGNATURE_BYTES),
+  };
   const body = encodeRecord(draft, proof);
   return { id: recordId(sentAt, digest), author, after: null, sentAt, body };
 }

@@ -50,7 +50,7 @@ concurrently(
     const former = [{ id, from: 1, by: roots.founder }];
     const branch = { from: 2, hash: new Uint8Array(32), former, by: identity.publicKey };
     const signature = identity.sign(forkSignedBytes(branch));
-    const evidence = encodeRoots({ ...roots, branch: { ...branch, signature } });
+    const evidence = encodeRoots({ ...roots, fork: { ...branch, signature } });
     link.refuse({ code: 'GONE_ON', message: '', evidence });
     await link.closed();
     await sendAndCommit(ben, 'three', [ada, ben]);

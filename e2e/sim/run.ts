@@ -139,7 +139,7 @@ function runOne(seed: number): number {
 /** Runs a schedule with the requested output options. */
 function show(name: string, options: SimOptions, settings: RunSettings): number {
   const facts: TraceEvent[] = [];
-  const watching = flags.open ? { witness: (fact: TraceEvent): void => void facts.push(fact) } : {};
+  const watching = flags.open ? { onTrace: (fact: TraceEvent): void => void facts.push(fact) } : {};
   const outcome = runSchedule(core, options, { ...settings, ...printing(), ...watching });
   if (flags.open) {
     const { at, failure } = outcome;

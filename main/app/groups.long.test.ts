@@ -94,11 +94,11 @@ function begin(): void {
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},
-      hear: (one) => void news.push(one),
-      correct: (_, one) => void corrections.push(one),
-      letIn: (_, title) => void entered.push(title),
-      seen: () => undefined,
-      turned: () => undefined,
+      onMessage: (one) => void news.push(one),
+      onCorrection: (_, one) => void corrections.push(one),
+      onAdmitted: (_, title) => void entered.push(title),
+      onRead: () => undefined,
+      onListNotice: () => undefined,
     },
   }));
 }
@@ -752,13 +752,13 @@ describe('an open group', () => {
     const waiting = { id, author, said, sentAt, n: null };
     node.finalise([entryAt(1)]);
     node.tell({ kind: 'accepted', message: waiting, ref: null });
-    expect((await windowSession.getSnapshot({ group: ref }))?.waiting).toEqual([waiting]);
+    expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
     node.finalise([entryAt(2)]);
-    expect(manager.get(ref)?.view().waiting).toEqual([waiting]);
+    expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);
     node.finalise([entryAt(3)]);
     await vi.waitFor(async () => {
       expect(await windowSession.getSnapshot({ group: ref })).toMatchObject({
-        waiting: [],
+        pending: [],
         conversation: { places: 3 },
       });
     });
@@ -786,9 +786,9 @@ describe('an open group', () => {
     group?.readState.markRead({ seq: 1 });
     tell(3);
     node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
-    await vi.waitFor(() => expect(group?.view().conversation.places).toBe(4));
-    await group?.count();
-    expect(group?.view().unread).toEqual({ count: 2, first: 3, calls: 0 });
+    await vi.waitFor(() => expect(group?.snapshot().conversation.places).toBe(4));
+    await group?.recountUnread();
+    expect(group?.snapshot().unread).toEqual({ count: 2, first: 3, calls: 0 });
     expect(unread()).toBe(2);
   });
 
@@ -814,7 +814,7 @@ describe('an open group', () => {
     );
     expect(news.map(({ message }) => message)).toEqual([filed[1]?.id]);
     await group?.readState.showTopic({ topic: trip });
-    expect(group?.view().conversation).toMatchObject({
+    expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,
       places: 1,
       rows: [{ place: 1, seq: 2 }],
@@ -834,7 +834,7 @@ describe('an open group', () => {
     };
     const ref = await openGroup();
     node.finalise([entryAt(1, { author: keyOf(2), sentAt: 1 })]);
-    const { lastSeen } = manager.get(ref)?.view().presence ?? {};
+    const { lastSeen } = manager.get(ref)?.snapshot().presence ?? {};
     for (const id of [2, 3]) {
       expect(lastSeen?.[keyOf(id)]?.aliveAt).toBeGreaterThanOrEqual(before);
     }
@@ -845,7 +845,7 @@ describe('an open group', () => {
     const own = entryAt(1, { sentAt: Date.now() });
     node.finalise([own]);
     await vi.waitFor(() => {
-      expect(manager.get(ref)?.view().conversation.places).toBe(1);
+      expect(manager.get(ref)?.snapshot().conversation.places).toBe(1);
     });
     const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
       const { id } = entryAt(seq);
@@ -929,7 +929,7 @@ describe('an open group', () => {
     node.early = [{ ...ready, commit: 3 }];
     await showFirst();
     const group = manager.get('known');
-    await vi.waitFor(() => expect(group?.view().unread?.count).toBe(2));
+    await vi.waitFor(() => expect(group?.snapshot().unread?.count).toBe(2));
     const starting = gate();
     node.started = starting.passed;
     const opening = group?.opener.reopen();
@@ -937,8 +937,8 @@ describe('an open group', () => {
     group?.readState.markRead({ seq: 3 });
     starting.open();
     await opening;
-    await vi.waitFor(() => expect(group?.view().conversation.places).toBe(3));
-    expect(group?.view().unread?.count).toBe(2);
+    await vi.waitFor(() => expect(group?.snapshot().conversation.places).toBe(3));
+    expect(group?.snapshot().unread?.count).toBe(2);
   });
 
   test('reports a failure to reopen', async () => {

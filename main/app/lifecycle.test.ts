@@ -47,7 +47,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
   const nothing = (): void => undefined;
   const closing = {
     manager: {
-      onlyHere: [],
+      unreplicated: [],
       groupsWithoutOtherAdmitter: [{ ref: 'class', card: () => ({ name: 'Class 9b' }) }],
       isAnyOpen: false,
       hasUnpostedJoin: false,
@@ -59,12 +59,12 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       joins: () => [],
       settings: () => ({}),
       group: () => known,
-      note: (_: string, note: object) => Object.assign(known, note),
+      updateGroupLater: (_: string, note: object) => Object.assign(known, note),
       flush: nothing,
     },
     views: { close: async () => void story.push('end the thread') },
-    tray: { renew: async () => false },
-    neighbours: { hideAll: nothing },
+    tray: { applySettings: async () => false },
+    discovery: { hideAll: nothing },
     notifications: { hideAll: nothing },
     updates: { ...updates, keep: () => story.push('stay'), replace: nothing },
   };

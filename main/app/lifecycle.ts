@@ -36,8 +36,8 @@ export interface ShutdownOptions {
   readonly windowSession: WindowSession;
   readonly store: SettingsStore;
   readonly views: Pick<ViewClient, 'close'>;
-  readonly tray: Pick<TrayIcon, 'renew'>;
-  readonly neighbours: Pick<AppDiscovery, 'hideAll'>;
+  readonly tray: Pick<TrayIcon, 'applySettings'>;
+  readonly discovery: Pick<AppDiscovery, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
   readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
   /** Leaves all groups, and reopens them if the user turns out to be still active. */
@@ -61,7 +61,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
     if (isClosing) return;
     isClosing = true;
     void (async () => {
-      const staysInTray = !quits && (await closing.tray.renew());
+      const staysInTray = !quits && (await closing.tray.applySettings());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
       const isAlwaysOn = !quits && closing.store.settings().alwaysOn === true;
       // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be
@@ -78,7 +78,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
         return;
       }
       // Without a tray icon the window stays visible, or the app would be unreachable.
-      if (staysInTray || (await closing.tray.renew())) window.hide();
+      if (staysInTray || (await closing.tray.applySettings())) window.hide();
       quits = false;
       isClosing = false;
       closing.updates.keep();
@@ -127,7 +127,7 @@ async function mayEnd(
   manager: GroupManager,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  const question = quitWarning(manager.onlyHere);
+  const question = quitWarning(manager.unreplicated);
   return question === null || sessionEnd.aborted || confirm(window, sessionEnd, question);
 }
 
@@ -151,12 +151,12 @@ async function staysOpenForInvitees(
   { store, manager, updates }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  if (sessionEnd.aborted || updates.isTaken || manager.onlyHere.length > 0) return false;
+  if (sessionEnd.aborted || updates.isTaken || manager.unreplicated.length > 0) return false;
   const unasked = manager.groupsWithoutOtherAdmitter.filter(
     ({ ref }) => store.group(ref)?.doorExplained !== true,
   );
   if (unasked.length === 0) return false;
-  for (const { ref } of unasked) store.note(ref, { doorExplained: true });
+  for (const { ref } of unasked) store.updateGroupLater(ref, { doorExplained: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((group) => sanitizeLine(group.card().name));
   return !(await confirm(window, sessionEnd, {
@@ -184,9 +184,9 @@ async function confirm(
 }
 
 async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Promise<void> {
-  const { store, manager, neighbours, notifications, updates, views } = closing;
+  const { store, manager, discovery, notifications, updates, views } = closing;
   window.hide();
-  neighbours.hideAll();
+  discovery.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
   await Promise.all([manager.leave(), flushRenderer(window), explained]);

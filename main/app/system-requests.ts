@@ -33,7 +33,7 @@ export interface SystemHandlerOptions {
   readonly openLink: (url: string) => Promise<void>;
   /** Fetches a link preview, if the user has clicked. */
   readonly getLinkPreview: (url: string) => Promise<LinkPreviewData | null>;
-  readonly takeUpdate: () => void;
+  readonly installUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
   readonly askWhere: (title: string, form: ExportFormat) => Promise<string | null>;
@@ -49,13 +49,14 @@ export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Answers<typeof SYSTEM_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
-  const { hasTray, openLink, room, showProgress, inspectors, takeUpdate, windowSession } = options;
+  const { hasTray, openLink, room, showProgress, inspectors, installUpdate, windowSession } =
+    options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
   return {
     exportConversation: async ({ form, group }) => {
       const of = manager.get(group);
-      if (!of?.commands) return REQUESTS.exportConversation.unanswered(t.errors.notOpen);
+      if (!of?.commands) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
       const source = await of.commands.exportSource(of.card().name, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
@@ -97,8 +98,8 @@ export function createSystemHandlers(
       applySettings(settings, before);
       return null;
     },
-    takeUpdate: () => {
-      takeUpdate();
+    installUpdate: () => {
+      installUpdate();
       return null;
     },
     getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
@@ -106,7 +107,7 @@ export function createSystemHandlers(
     servePage: ({ group }) =>
       manager.get(group)?.phase.kind === 'open'
         ? options.pages.serve(group)
-        : REQUESTS.servePage.unanswered(t.errors.notOpen),
+        : REQUESTS.servePage.fallback(t.errors.notOpen),
     copyText: async ({ text }) => {
       await clipboard.writeText(text);
       return true;

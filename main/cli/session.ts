@@ -102,11 +102,11 @@ export class HeadlessSession {
   }
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
-  async #open(goOn?: ForkRequest): Promise<PeerError | null> {
+  async #open(fork?: ForkRequest): Promise<PeerError | null> {
     const { facts, pages: _address, ...options } = this.#options;
     const onFinal = (entries: readonly Entry[]): void => this.#onFinal(entries);
     // After a fork, keep the stored name: the user may have changed it since the start.
-    const how = { ...options, ...(goOn && { goOn, name: null }) };
+    const how = { ...options, ...(fork && { fork, name: null }) };
     const opened = await openPeer({ ...how, ...this.#services, log: this.#log, onFinal }, (event) =>
       this.#onEvent(event),
     );
@@ -133,11 +133,11 @@ export class HeadlessSession {
   }
 
   async #reopen(): Promise<void> {
-    const goOn = this.#pendingFork ?? undefined;
+    const fork = this.#pendingFork ?? undefined;
     this.#pendingFork = null;
     this.#offeredFork = null;
     this.#hasNewId = false;
-    const error = await this.#open(goOn);
+    const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
     else if (this.#ending) void this.#peer?.leave();
   }

@@ -22,11 +22,11 @@ export class LinkedAuthors {
    * linked device and still a member. Otherwise null, because released verifiers know no `person` field.
    */
   take(entry: Entry): PersonKey | null {
-    const isProven = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);
-    this.#roster ??= new Roster(entry.author, { isProven, verify: verifySignature });
+    const isSigned = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);
+    this.#roster ??= new Roster(entry.author, { isSigned, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);
     const isLinked = person !== entry.author && this.#roster.isFinalMember(entry.author);
-    if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.noteFinal(entry);
+    if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyCommitted(entry);
     return isLinked ? person : null;
   }
 }

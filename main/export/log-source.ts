@@ -76,14 +76,14 @@ export async function sourceOfLog({
       view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
-        people.decidedFrom(entries[0]?.seq ?? 1),
+        people.decisionsFrom(entries[0]?.seq ?? 1),
       );
     }
   } catch (error) {
     view.abandon();
     throw error;
   }
-  const shown = people.notePending(pending);
+  const shown = people.applyPending(pending);
   const { groupName, info, names, topics } = people;
   const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
   const title = groupName === '' ? t.words.newGroup : groupName;
@@ -107,11 +107,11 @@ class MembersFromLog {
 
   constructor({ origin, roots }: Group) {
     const signatures = new RecordVerifier(origin);
-    const isProven = (message: Message): boolean => signatures.isSignedByAuthor(message);
-    this.#state = new GroupProfile(isProven, () => this.#roster);
-    this.#topics = new Topics(isProven);
-    this.#info = new GroupInfo(isProven);
-    const checks = { isProven, verify: verifySignature };
+    const isSigned = (message: Message): boolean => signatures.isSignedByAuthor(message);
+    this.#state = new GroupProfile(isSigned, () => this.#roster);
+    this.#topics = new Topics(isSigned);
+    this.#info = new GroupInfo(isSigned);
+    const checks = { isSigned, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
@@ -120,25 +120,25 @@ class MembersFromLog {
       const voters = votersIn(entry);
       for (const voter of voters) this.#members.set(voter.key, voter);
       const keys = voters.map(({ key }) => key);
-      this.#roster.noteVoters(entry.seq, keys);
+      this.#roster.applyVoters(entry.seq, keys);
       this.#state.noteVoters(entry.seq, voters);
     } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
-      this.#state.noteFinal(entry);
-      this.#roster.noteFinal(entry);
-      this.#topics.noteFinal(entry, this.#roster);
-      this.#info.noteFinal(entry, this.#roster);
+      this.#state.applyCommitted(entry);
+      this.#roster.applyCommitted(entry);
+      this.#topics.applyCommitted(entry, this.#roster);
+      this.#info.applyCommitted(entry, this.#roster);
       const key = entry.author;
       // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
     }
   }
 
-  decidedFrom(seq: Seq): Decisions {
+  decisionsFrom(seq: Seq): Decisions {
     return this.#roster.decisionsFrom(seq);
   }
 
   /** Takes the names in the pending messages. Returns those messages in order, with their topics, and without the void ones. */
-  notePending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
+  applyPending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
     const filings: Filings = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((given) => {
       // A peer that is not running names the device as the author.

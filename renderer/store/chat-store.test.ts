@@ -49,8 +49,8 @@ test('events that arrive while the snapshot is in flight are not lost', async ()
   expect({
     phase: phase.kind,
     places: conversation.places,
-    waiting: conversation.waiting.length,
-  }).toEqual({ phase: 'open', places: 2, waiting: 1 });
+    pending: conversation.pending.length,
+  }).toEqual({ phase: 'open', places: 2, pending: 1 });
 });
 
 test('opening or selecting a group requests its snapshot', async () => {

@@ -84,7 +84,7 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
     retry: feed.refresh,
   };
   const run = createCommandRunner(store, actions);
-  const stopCommands = bridge.hear(({ kind, payload }) => {
+  const stopCommands = bridge.subscribe(({ kind, payload }) => {
     if (kind === 'command-chosen') run(payload);
   });
   feed.refresh();
@@ -400,7 +400,7 @@ function createFeed(
     for (const event of events) take(event);
   }
 
-  const unsubscribe = bridge.hear((event) => {
+  const unsubscribe = bridge.subscribe((event) => {
     if (event.kind !== 'command-chosen') take(event);
   });
   return {
@@ -506,7 +506,7 @@ function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>):
     const { app, attention, conversation, phase, status } = state;
     if (app.selected === null || phase.kind !== 'open') return;
     // Before the status and the first entry have arrived, the conversation only appears empty.
-    if (status === null || (conversation.seq === 0 && conversation.waiting.length === 0)) return;
+    if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
     // Missed messages count as read once their end is visible.
     if (!attention.looking || attention.returning || attention.seen < conversation.places) return;
     const isSame =
@@ -514,7 +514,7 @@ function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>):
     const wasLooking = before.attention.looking && !before.attention.returning && isSame;
     const isOld =
       before.attention.seen === attention.seen &&
-      before.conversation.waiting.length >= conversation.waiting.length;
+      before.conversation.pending.length >= conversation.pending.length;
     if (wasLooking && isOld) return;
     ignoreFailure(
       bridge.markRead({

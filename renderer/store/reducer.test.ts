@@ -54,7 +54,7 @@ const lookAway: ChatEvent = { kind: 'attention-changed', looking: false };
 function texts(state: ChatState): readonly string[] {
   return Array.from({ length: rowCount(state.conversation) }, (_, i) => {
     const row = rowAt(state.conversation, i + 1);
-    return isText(row) ? `${row.state} ${row.said.text}` : row.kind;
+    return isText(row) ? `${row.state} ${row.content.text}` : row.kind;
   });
 }
 
@@ -258,7 +258,7 @@ describe('the unread divider', () => {
     test('pending and unread when the group is opened', () => {
       const loaded = snapshot({
         conversation: conversationOf(textRows(1, 9)),
-        waiting: [letter('a', 1), letter('b', 2)],
+        pending: [letter('a', 1), letter('b', 2)],
         unread: { count: 0, first: null, calls: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
@@ -381,12 +381,12 @@ describe('phases', () => {
 
   test('own pending messages are unsent while no other member is online', () => {
     const mine = waitingMessage('a', { id: 'mine' });
-    const waiting = [mine, waitingMessage('b', { author: keyOf(2) })];
+    const pending = [mine, waitingMessage('b', { author: keyOf(2) })];
     const alone = status({ established: false, leader: 1, peers: [] });
     const here = { kind: 'snapshot-loaded', app: appView() } as const;
-    const unsent = after({ ...here, snapshot: snapshot({ waiting, status: alone }) }).unsent;
+    const unsent = after({ ...here, snapshot: snapshot({ pending, status: alone }) }).unsent;
     expect([...unsent]).toEqual(['mine']);
-    expect(after({ ...here, snapshot: snapshot({ waiting }) }).unsent.size).toBe(0);
+    expect(after({ ...here, snapshot: snapshot({ pending }) }).unsent.size).toBe(0);
   });
 
   test('a repeated open phase or the ended phase keeps the conversation', () => {

@@ -314,8 +314,8 @@ function applySnapshot(
   const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts } = state;
   const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
-  const { compared, draft, notice, phase, presence, status, waiting } = snapshot;
-  const conversation = conversationIn(snapshot.conversation, waiting, pendingOrderOf(status));
+  const { compared, draft, notice, phase, presence, status, pending } = snapshot;
+  const conversation = conversationIn(snapshot.conversation, pending, pendingOrderOf(status));
   const attention = {
     ...attentionAt(snapshot, conversation),
     ...(state.app.selected === app.selected && keptAttention(state, snapshot)),
@@ -348,9 +348,9 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
 }
 
 /** While no other member is online, the user's pending messages are unsent. */
-function unsentIn({ status, waiting }: GroupSnapshot): ReadonlySet<MessageId> {
+function unsentIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
   if (status === null || !isAlone(status)) return NONE_UNSENT;
-  const own = waiting.filter(({ author }) => isSelf(status, author));
+  const own = pending.filter(({ author }) => isSelf(status, author));
   return new Set(own.map(({ id }) => id));
 }
 
@@ -417,10 +417,10 @@ function incomingIn(
   self: PersonKey | null,
   { places, seq: last }: ChatState['conversation'],
 ): Incoming[] {
-  const said = rows.filter(({ author, kind }) => {
+  const fromOthers = rows.filter(({ author, kind }) => {
     return (kind === 'text' || kind === 'unknown') && author !== self;
   });
-  const incoming = said.map(({ id, place, sentAt, seq }): Incoming => ({
+  const incoming = fromOthers.map(({ id, place, sentAt, seq }): Incoming => ({
     id,
     place,
     sentAt,
@@ -460,7 +460,7 @@ function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): Ch
   const conversation = withPendingMessages(state.conversation, messages);
   const self = userIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
-  const known = new Set([...state.conversation.waiting, ...read].map(({ id }) => id));
+  const known = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const arrived = conversation.foldedPending.rows.filter(
     ({ author, id, isDetached, sentAt }) =>
       author !== self && !known.has(id) && !(isDetached === true && isHistory(state, sentAt)),
@@ -503,7 +503,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const conversation = withChange(state.conversation, change);
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
-  const wasPending = new Set(state.conversation.waiting.map(({ id }) => id));
+  const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const self = userIn(state.phase);
   const member = state.status?.members.find(({ key }) => key === state.status?.key);
   const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;

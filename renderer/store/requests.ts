@@ -38,11 +38,11 @@ export function createIpcRequests(
   selected: () => GroupRef | null,
 ): IpcRequests {
   const ask = async (name: RequestName, args: object): Promise<unknown> => {
-    const { isInGroup, unanswered } = REQUESTS[name];
+    const { isInGroup, fallback } = REQUESTS[name];
     const all = isInGroup ? { group: selected(), ...args } : args;
-    if (isInGroup && 'group' in all && all.group === null) return unanswered(t.errors.notInGroup);
+    if (isInGroup && 'group' in all && all.group === null) return fallback(t.errors.notInGroup);
     const toApp = bridge[name] as (args: object) => Promise<unknown>;
-    return toApp(all).catch((error: unknown) => unanswered(describeFailure(error)));
+    return toApp(all).catch((error: unknown) => fallback(describeFailure(error)));
   };
   const requests = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
   return Object.fromEntries(requests) as unknown as IpcRequests;

@@ -158,7 +158,7 @@ export function lastActiveByMail(
   const final = Array.from({ length: Math.min(ACTIVITY_ROWS, conversation.places) }, (_, back) =>
     finalRowAt(conversation, conversation.places - back),
   ).filter((row) => row?.kind === 'text');
-  const theirs = [...final, ...conversation.waiting].filter(({ author }) => author === who);
+  const theirs = [...final, ...conversation.pending].filter(({ author }) => author === who);
   const at = theirs.reduce((latest, { sentAt }) => Math.max(latest, sentAt), 0);
   const isAfter = (key: PeerKey): boolean => at > (presence.lastSeen[key]?.at ?? 0);
   return deviceKeysOf(status, who).every(isAfter) ? at : null;

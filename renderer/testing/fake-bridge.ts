@@ -178,7 +178,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
     getFile: ({ message }) => answers.files[message] ?? null,
-    freeFile: ({ evenLast }) => evenLast,
+    evictFile: ({ evenLast }) => evenLast,
     getGap: () => [
       { cause: 'election', times: 1 },
       { cause: 'reaction', times: 3 },
@@ -199,16 +199,16 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   function answer(name: RequestName, args: never): unknown {
     requests.push({ name, args });
     if (own[name] !== undefined) return own[name](args);
-    return REQUESTS[name].unanswered('') === null ? null : ok(null);
+    return REQUESTS[name].fallback('') === null ? null : ok(null);
   }
 
   const asks = REQUEST_NAMES.map(
     (name) => [name, (args: never) => Promise.resolve(answer(name, args))] as const,
   );
-  const hear: LockstepBridge['hear'] = (listener) => {
+  const subscribe: LockstepBridge['subscribe'] = (listener) => {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  const bridge = { ...Object.fromEntries(asks), hear } as unknown as LockstepBridge;
+  const bridge = { ...Object.fromEntries(asks), subscribe } as unknown as LockstepBridge;
   return { bridge, answers, requests, emit, change, listening: () => listeners.size };
 }

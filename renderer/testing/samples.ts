@@ -242,7 +242,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     phase: openPhase(),
     status: status(),
     conversation: conversationOf([]),
-    waiting: [],
+    pending: [],
     compared: [],
     presence: { writing: [], readTo: {}, lastSeen: {}, seenBy: [] },
     draft: '',

@@ -225,7 +225,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   },
   compare: () => over({ kind: 'compare' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
-  'go-on': () => over({ kind: 'go-on' }, sceneOf('lost')),
+  'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
   'always-on': () => over({ kind: 'always-on' }),
   settings: () => over({ kind: 'settings' }),
   shortcuts: () => over({ kind: 'shortcuts' }),
@@ -401,7 +401,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
           [keyOf(3)]: { at: Date.now() - 86_400_000, storedTo: 1200 },
         },
       },
-      waiting: [
+      pending: [
         waitingMessage('I am on the train, you will see this later.', { n: 1 }),
         waitingMessage('And this too.', { n: 2 }),
         waitingMessage('Just typed.'),
@@ -421,7 +421,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
           peer(5, { connected: false }),
         ],
       }),
-      waiting: [
+      pending: [
         waitingMessage('We are cut off, it seems.', { n: 1, author: keyOf(2) }),
         waitingMessage('Looks like it. Let us go on.', { n: 2 }),
         waitingMessage('Sending the numbers now.'),

@@ -60,11 +60,11 @@ function infoAfter(
     body,
   }));
   for (const message of messages) {
-    info.notePending(message, rights);
+    info.applyPending(message, rights);
     // Reading caches the state, which later records must update.
     void info.pins;
   }
-  if (state === 'final') for (const message of messages) info.noteFinal(message, rights);
+  if (state === 'final') for (const message of messages) info.applyCommitted(message, rights);
   return info;
 }
 

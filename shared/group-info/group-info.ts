@@ -142,7 +142,7 @@ export class GroupInfo {
   }
 
   /** Applies a final message; call in log order, after the roster. Returns true if the info may have changed. */
-  noteFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+  applyCommitted(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;
@@ -153,7 +153,7 @@ export class GroupInfo {
   }
 
   /** Applies a pending message. Returns true if the info may have changed. */
-  notePending(message: Message, rights: Rights): boolean {
+  applyPending(message: Message, rights: Rights): boolean {
     const { author, id } = message;
     const step = this.#stepOf(message, rights, () => rights.admins.has(author));
     if (step === null || this.#pending.has(id) || !rights.isMember(author)) return false;
@@ -162,7 +162,7 @@ export class GroupInfo {
     return this.#mayChange(step);
   }
 
-  /** Like {@link notePending}, for a decoded message whose signature is already verified. */
+  /** Like {@link applyPending}, for a decoded message whose signature is already verified. */
   noteDecoded(
     { author, device = author, id, said, sentAt }: PendingMessage,
     rights: Pick<Rights, 'admins'>,

@@ -63,8 +63,8 @@ export function findInvite<Read>(
 ): Result<Read, string> {
   let first: Result<Read, string> | null = null;
   for (const query of linkQueriesIn(text, kind)) {
-    const said = readQuery(query, kind);
-    const found = said.ok ? read(said.value) : said;
+    const fields = readQuery(query, kind);
+    const found = fields.ok ? read(fields.value) : fields;
     if (found.ok) return found;
     first ??= found;
   }

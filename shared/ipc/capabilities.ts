@@ -10,7 +10,7 @@ export interface Capabilities {
   /** For wording: in a browser there is no word about “this computer”, ports or trays. */
   readonly host: 'desktop' | 'browser';
   readonly retention: Retention;
-  /** `startGroup`, and forking with `goOn`. */
+  /** `startGroup`, and forking with `forkGroup`. */
   readonly startsGroups: boolean;
   /** Accepts connections: addresses and ports, joining by address, join codes, `runDiagnostics`, `reachAnywhere`. */
   readonly listens: boolean;

@@ -448,7 +448,7 @@ export interface GroupSnapshot {
   /** Includes the newest rows. */
   readonly conversation: ConversationView;
   /** The pending messages, in their current order. */
-  readonly waiting: readonly PendingMessage[];
+  readonly pending: readonly PendingMessage[];
   readonly presence: PresenceView;
   /** Absent unless the group uses the mailbox. */
   readonly deliveries?: readonly MailDelivery[];

@@ -76,21 +76,21 @@ interface Request<Args, Answer> {
   readonly args: v.GenericSchema<unknown, Args>;
   /** The arguments include a `group`. */
   readonly isInGroup: boolean;
-  readonly unanswered: (why: string) => Answer;
+  readonly fallback: (why: string) => Answer;
 }
 
-function ask<Fields extends v.ObjectEntries, Answer>(
+function request<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
-  unanswered: (why: string) => Answer,
+  fallback: (why: string) => Answer,
 ): Request<v.InferOutput<v.StrictObjectSchema<Fields, undefined>>, Answer> {
-  return { args: v.strictObject(fields), isInGroup: false, unanswered };
+  return { args: v.strictObject(fields), isInGroup: false, fallback };
 }
 
 function inGroup<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
-  unanswered: (why: string) => Answer,
+  fallback: (why: string) => Answer,
 ) {
-  return { ...ask({ group, ...fields }, unanswered), isInGroup: true };
+  return { ...request({ group, ...fields }, fallback), isInGroup: true };
 }
 
 // An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
@@ -106,7 +106,7 @@ const outcome = <Value>(why: string): Result<Value, PeerError> =>
 const formOutcome = <Value>(why: string): Result<Value, FormError> =>
   err({ field: null, code: 'NOT_READY', message: why });
 /** For answers that the renderer cannot do without: it shows the error and offers a retry. */
-const always = <Answer>(why: string): Answer => {
+const orThrow = <Answer>(why: string): Answer => {
   throw new Error(why);
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
@@ -132,7 +132,7 @@ export const GROUP_REQUESTS = {
    * Forks the group without members who never return (`alone`), or follows another member's fork (`along`). Reopens the
    * group.
    */
-  goOn: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
+  forkGroup: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
 };
 
 /** Read state of a group; handled by main/peer/groups/read-state.ts. */
@@ -161,7 +161,7 @@ export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. Without one it accepts their invitation, or begins one. */
   writeTo: inGroup({ who: key }, outcome<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
-  answerInvitation: ask(
+  answerInvitation: request(
     { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
     outcome<null>,
   ),
@@ -173,20 +173,23 @@ const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 /** The recovery file; handled by main/peer/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Brings `AppView.recovery` up to date. */
-  checkRecovery: ask({}, done),
-  makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
+  checkRecovery: request({}, done),
+  makeRecoveryFile: request({}, outcome<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
-  keepRecoveryFile: ask({ isKept: v.boolean() }, done),
+  keepRecoveryFile: request({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
-  endRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
-  dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
+  endRecoveryFiles: request({ keepsOwn: v.boolean() }, done),
+  dismissRecoveryNote: request({ note: v.picklist(['offer', 'refused']) }, done),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
-  readRecoveryFile: ask(
+  readRecoveryFile: request(
     { file: recoveryFile, words: v.nullable(line) },
     outcome<RecoveryPreview | null>,
   ),
   /** Joins the file's groups in the background. With `retires` it retires the user's other devices there. */
-  restoreFromFile: ask({ file: recoveryFile, words: line, retires: v.boolean() }, outcome<null>),
+  restoreFromFile: request(
+    { file: recoveryFile, words: line, retires: v.boolean() },
+    outcome<null>,
+  ),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
   adoptCopy: inGroup({}, outcome<null>),
 };
@@ -194,30 +197,30 @@ export const RECOVERY_REQUESTS = {
 /** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  offerDeviceLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
+  offerDeviceLink: request({ route: v.picklist(LINK_ROUTES) }, done),
   /** Confirms the device that shows this number, which then gets the user's groups. */
-  confirmDevice: ask({ number: line }, done),
+  confirmDevice: request({ number: line }, done),
   /** Asks the user whether a link is from a device of their own. Contacts nobody. */
-  openDeviceLink: ask({ link }, formOutcome<null>),
+  openDeviceLink: request({ link }, formOutcome<null>),
   /** Accepts the link that `openDeviceLink` has shown, and names this device. */
-  acceptDeviceLink: ask({ name: line }, done),
+  acceptDeviceLink: request({ name: line }, done),
   /** Cancels or dismisses the link that is under way, on either device. */
-  endDeviceLink: ask({}, done),
+  endDeviceLink: request({}, done),
   /** Gives the user's other devices the groups that this one had before it was linked. */
-  shareGroups: ask({}, done),
-  nameDevice: ask({ name: line }, done),
+  shareGroups: request({}, done),
+  nameDevice: request({ name: line }, done),
   /** Retires other devices of the user in all groups. */
-  retireDevices: ask({ ids: listOf(line, 256) }, outcome<null>),
+  retireDevices: request({ ids: listOf(line, 256) }, outcome<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
-  moveAway: ask({ isOn: v.boolean() }, done),
+  retireThisDevice: request({ isOn: v.boolean() }, done),
 };
 
 /** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
-  getSavedMessages: ask({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
+  getSavedMessages: request({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
-  searchAllGroups: ask(
+  searchAllGroups: request(
     { typed: line, limit: integer(1, GROUP_HITS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
@@ -388,12 +391,12 @@ export const FILE_REQUESTS = {
   /** Starts or stops downloading a message's file from the peers that have it. */
   fetchFile: inGroup({ message, isOn: v.boolean() }, done),
   /** Records that the user has played an audio message. This stays local. */
-  hearFile: inGroup({ message }, done),
+  markPlayed: inGroup({ message }, done),
   /**
    * Evicts a message's file until the user requests it again. False if no other online peer has it, or only recently
    * joined ones; it is then evicted only with `evenLast`.
    */
-  freeFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
+  evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
 /** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
@@ -419,32 +422,32 @@ export const COMPOSER_REQUESTS = {
 
 /** Navigation, starting and joining; handled by main/peer/groups/window/window-session.ts. */
 export const WINDOW_REQUESTS = {
-  getApp: ask({}, always<AppView>),
+  getApp: request({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
-  selectGroup: ask({ group: v.nullable(group) }, done),
+  selectGroup: request({ group: v.nullable(group) }, done),
   /** Null for a group that this app is no longer in. */
-  getSnapshot: inGroup({}, always<GroupSnapshot | null>),
+  getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
   /** Forwards a message with its file to another group. */
-  forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
-  startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
-  joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
+  forwardFile: request({ from: group, message, to: group, text }, outcome<MessageId>),
+  startGroup: request({ ...identity, groupName: line }, formOutcome<null>),
+  joinGroup: request({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
   joinAgain: inGroup({}, done),
   /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: inGroup({}, done),
-  readInvite: ask({ link }, formOutcome<InvitePreview>),
+  readInvite: request({ link }, formOutcome<InvitePreview>),
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   showNearby: inGroup({ isOn: v.boolean() }, done),
   /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
-  askNearby: ask({ id: v.nullable(line), name: line }, done),
+  askNearby: request({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
-  searchNearby: ask({}, done),
+  searchNearby: request({}, done),
   /** Clears `AppView.damage`. */
-  dismissDamage: ask({}, done),
+  dismissDamage: request({}, done),
   /** Accepts or rejects a join request. */
-  answerAsker: ask({ asker: place, isWelcome: v.boolean() }, done),
+  answerJoinRequest: request({ asker: place, isWelcome: v.boolean() }, done),
 };
 
 /**
@@ -459,7 +462,7 @@ export const SYSTEM_REQUESTS = {
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
   saveFile: inGroup({ message }, outcome<string | null>),
   /** Saves a new recovery file through a save dialog. False if the user cancels. */
-  saveRecoveryFile: ask(
+  saveRecoveryFile: request(
     { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
     outcome<boolean>,
   ),
@@ -480,9 +483,9 @@ export const SYSTEM_REQUESTS = {
   ),
   dropDraftFile: inGroup({ key: place }, done),
   /** The draft attachments of all groups, oldest first. */
-  getDraftFiles: ask({}, orNone<StoredDraftFile>),
+  getDraftFiles: request({}, orNone<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
-  copyPicture: ask(
+  copyPicture: request(
     {
       width: integer(1, PIXELS_MAX),
       height: integer(1, PIXELS_MAX),
@@ -491,32 +494,35 @@ export const SYSTEM_REQUESTS = {
     (): boolean => false,
   ),
   /** Shows the file that was saved last, in its folder. */
-  showExported: ask({}, done),
-  saveSettings: ask(settings.entries, done),
+  showExported: request({}, done),
+  saveSettings: request(settings.entries, done),
   /** Installs the available update, or opens its release page. */
-  takeUpdate: ask({}, done),
+  installUpdate: request({}, done),
   /** The disk usage of all groups' files. */
-  getDiskUsage: ask({}, orNull<FileUsage>),
+  getDiskUsage: request({}, orNull<FileUsage>),
   /** Starts serving the page with which phones join this group. Returns its URL. */
   servePage: inGroup({}, outcome<string>),
   /** Whether the desktop has a tray. */
-  hasTray: ask({}, orNull<boolean>),
+  hasTray: request({}, orNull<boolean>),
   /** True once the text is on the clipboard. */
-  copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
+  copyText: request(
+    { text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) },
+    (): boolean => false,
+  ),
   /** Opens the inspector for an open group. */
   watchProtocol: inGroup({ message: v.nullable(message) }, done),
   /** Opens the lab: a window with a few real peers to experiment on. */
-  openLab: ask({}, done),
+  openLab: request({}, done),
   /**
    * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
    * handled in the app: it selects its group or prefills the start screen.
    */
-  openLink: ask({ url: link }, done),
+  openLink: request({ url: link }, done),
   /**
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  getLinkPreview: ask({ url: link }, orNull<LinkPreviewData>),
+  getLinkPreview: request({ url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {
@@ -546,7 +552,7 @@ export const REQUEST_NAMES = Object.keys(REQUESTS) as readonly RequestName[];
 
 export type Args<Name extends RequestName> =
   Requests[Name] extends Request<infer Value, unknown> ? Value : never;
-export type Answer<Name extends RequestName> = ReturnType<Requests[Name]['unanswered']>;
+export type Answer<Name extends RequestName> = ReturnType<Requests[Name]['fallback']>;
 
 /** The handler methods for a request table. Expected failures are part of the answer; handlers throw only for bugs. */
 export type Answers<Table extends Partial<Requests>> = {
@@ -581,7 +587,7 @@ export type LockstepBridge = {
   readonly [Name in RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
 } & {
   /** Subscribes to events; returns the function that unsubscribes. */
-  readonly hear: (listener: (event: RendererEvent) => void) => () => void;
+  readonly subscribe: (listener: (event: RendererEvent) => void) => () => void;
   /**
    * In a browser, which cannot load an attachment's URL: the `Blob` at that URL, or null. shared/ has no type for it.
    */

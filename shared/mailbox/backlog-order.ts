@@ -193,18 +193,18 @@ function* dependenciesOf<Item extends BacklogItem>(
   }
 }
 
-function providedBy(said: Payload): string | null {
-  switch (said.kind) {
+function providedBy(payload: Payload): string | null {
+  switch (payload.kind) {
     case 'admission':
-      return `member ${said.who}`;
+      return `member ${payload.who}`;
     case 'appointment':
-      return said.isAdmin ? `admin ${said.who}` : null;
+      return payload.isAdmin ? `admin ${payload.who}` : null;
     case 'invite':
-      return `invite ${said.key}`;
+      return `invite ${payload.key}`;
     case 'topic':
-      return said.verb === 'open' ? `topic ${said.topic}` : null;
+      return payload.verb === 'open' ? `topic ${payload.topic}` : null;
     case 'option':
-      return `option ${said.message} ${said.option}`;
+      return `option ${payload.message} ${payload.option}`;
     default:
       return null;
   }

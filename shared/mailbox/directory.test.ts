@@ -14,7 +14,7 @@ const rights = {
 };
 const directory = () =>
   new MailDirectory({
-    isProven: () => true,
+    isSigned: () => true,
     verify: (_key, _bytes, signature) => signature[0] === 1,
   });
 const record = (n: number, author: number, type: number, content: Uint8Array) => ({

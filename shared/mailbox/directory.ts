@@ -98,7 +98,7 @@ export class MailDirectory {
   #payloadOf(message: Message): Payload | null {
     const type = message.body[0];
     if (type !== MAILBOX && type !== MAILBOX_KEY) return null;
-    return this.#checks.isProven(message) ? payloadOf(message.body) : null;
+    return this.#checks.isSigned(message) ? payloadOf(message.body) : null;
   }
 
   /** Another member may publish a device's first keys only, or it could undo a withdrawal. */

@@ -12,31 +12,31 @@ import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
 export type Presence =
   | TracePresence
   /** Typing indicator, repeated every few seconds while the user types. */
-  | { readonly kind: 'writing'; readonly isWriting: boolean }
+  | { readonly kind: 'typing'; readonly isTyping: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
   | { readonly kind: 'has-read'; readonly seq: Seq }
   /** Dial-back request: asks the recipient to dial the sender's listening address and report the result. */
-  | { readonly kind: 'call-me' }
-  | { readonly kind: 'called'; readonly isReached: boolean }
+  | { readonly kind: 'dial-back' }
+  | { readonly kind: 'dial-back-result'; readonly isReached: boolean }
   /** The sender's wall clock, milliseconds since 1970; sent on each new connection. */
   | { readonly kind: 'clock'; readonly at: number };
 
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
 export type TracePresence =
   /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */
-  | { readonly kind: 'looks'; readonly isLooking: boolean }
+  | { readonly kind: 'trace-subscribe'; readonly isSubscribed: boolean }
   /** The sender's trace events (shared/trace) as JSON, and its clock. */
-  | { readonly kind: 'shows'; readonly at: number; readonly facts: string };
+  | { readonly kind: 'trace-events'; readonly at: number; readonly facts: string };
 
 /** First kind byte of presence frames. Connection-level frames start at 0xf0. */
 export const PRESENCE_KINDS_FROM = 0xe0;
 
-const WRITING = 0xe0;
+const TYPING = 0xe0;
 const HAS_READ = 0xe1;
-const LOOKS = 0xe2;
-const SHOWS = 0xe3;
-const CALL_ME = 0xe4;
-const CALLED = 0xe5;
+const TRACE_SUBSCRIBE = 0xe2;
+const TRACE_EVENTS = 0xe3;
+const DIAL_BACK = 0xe4;
+const DIAL_BACK_RESULT = 0xe5;
 const CLOCK = 0xe6;
 
 const shared = new ByteWriter();
@@ -45,28 +45,28 @@ const shared = new ByteWriter();
 export function encodePresence(presence: Presence, headroom = 0): Uint8Array {
   shared.reset(headroom);
   switch (presence.kind) {
-    case 'writing':
-      shared.u8(WRITING);
-      shared.u8(presence.isWriting ? 1 : 0);
+    case 'typing':
+      shared.u8(TYPING);
+      shared.u8(presence.isTyping ? 1 : 0);
       break;
     case 'has-read':
       shared.u8(HAS_READ);
       shared.u53(presence.seq);
       break;
-    case 'looks':
-      shared.u8(LOOKS);
-      shared.u8(presence.isLooking ? 1 : 0);
+    case 'trace-subscribe':
+      shared.u8(TRACE_SUBSCRIBE);
+      shared.u8(presence.isSubscribed ? 1 : 0);
       break;
-    case 'shows':
-      shared.u8(SHOWS);
+    case 'trace-events':
+      shared.u8(TRACE_EVENTS);
       shared.f64(presence.at);
       shared.bytes(encodeUtf8(presence.facts));
       break;
-    case 'call-me':
-      shared.u8(CALL_ME);
+    case 'dial-back':
+      shared.u8(DIAL_BACK);
       break;
-    case 'called':
-      shared.u8(CALLED);
+    case 'dial-back-result':
+      shared.u8(DIAL_BACK_RESULT);
       shared.u8(presence.isReached ? 1 : 0);
       break;
     case 'clock':
@@ -88,21 +88,21 @@ export function decodePresence(bytes: Uint8Array): Presence | null {
 
 function readPresence(reader: ByteReader): Presence | null {
   switch (reader.u8()) {
-    case WRITING:
-      return { kind: 'writing', isWriting: reader.flag() };
+    case TYPING:
+      return { kind: 'typing', isTyping: reader.flag() };
     case HAS_READ:
       return { kind: 'has-read', seq: reader.u53() };
-    case LOOKS:
-      return { kind: 'looks', isLooking: reader.flag() };
-    case SHOWS: {
+    case TRACE_SUBSCRIBE:
+      return { kind: 'trace-subscribe', isSubscribed: reader.flag() };
+    case TRACE_EVENTS: {
       const at = reader.f64();
       const facts = decodeUtf8(reader.bytes(reader.remaining));
-      return facts === null ? null : { kind: 'shows', at, facts };
+      return facts === null ? null : { kind: 'trace-events', at, facts };
     }
-    case CALL_ME:
-      return { kind: 'call-me' };
-    case CALLED:
-      return { kind: 'called', isReached: reader.flag() };
+    case DIAL_BACK:
+      return { kind: 'dial-back' };
+    case DIAL_BACK_RESULT:
+      return { kind: 'dial-back-result', isReached: reader.flag() };
     case CLOCK:
       return { kind: 'clock', at: reader.f64() };
     default:

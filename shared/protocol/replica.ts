@@ -203,7 +203,7 @@ export class Replica {
   }
 
   /** True for a peer that has been a voter for less than `newcomerMs`, whether or not it may lead yet. */
-  isNewcomer(who: PeerKey): boolean {
+  isNewVoter(who: PeerKey): boolean {
     return isNewerThan(this.#state, who, this.#state.config.newcomerMs);
   }
 

@@ -16,9 +16,9 @@ export interface FollowerProgress {
   /** Commit index last sent to the follower. */
   commitIndexSent: Seq;
   /** In-flight frames, oldest first, with the last seq and the size of each. */
-  readonly open: { readonly end: Seq; readonly bytes: number }[];
+  readonly inflight: { readonly end: Seq; readonly bytes: number }[];
   /** Sum of their bytes. */
-  openBytes: number;
+  inflightBytes: number;
   /** The follower needs entries that are no longer in memory and catches up by FETCH; it is sent no entries. */
   lagging: boolean;
 }

@@ -36,7 +36,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     lists: activeVoterIds(s).map((list) => list.map(({ id }) => id)),
     commit: s.commitIndex,
     hash: hexOf(s.log.hashAt(s.commitIndex)),
-    pending: s.pending.size + openMessages(s),
+    pending: s.pending.size + uncommittedCount(s),
     peers: [...s.peers.values()].sort((a, b) => a.id - b.id).map((peer) => viewOf(peer, s.now)),
     members: membersOf(s),
     diverged: s.stopped,
@@ -71,7 +71,7 @@ function roleOf(s: ReplicaState): Role {
 }
 
 /** Counts the messages in the log above the commit index. */
-function openMessages(s: ReplicaState): number {
+function uncommittedCount(s: ReplicaState): number {
   let count = 0;
   for (let seq = s.commitIndex + 1; seq <= s.log.last.seq; seq++) {
     if (s.log.at(seq)?.kind === 'message') count++;

@@ -149,8 +149,8 @@ export function startProgress(s: ReplicaState, role: Leading, peer: PeerId): voi
     matched: 0,
     known: 0,
     commitIndexSent: -1,
-    open: [],
-    openBytes: 0,
+    inflight: [],
+    inflightBytes: 0,
     lagging: false,
   });
 }

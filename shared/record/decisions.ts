@@ -11,7 +11,7 @@ export interface DeviceSpan {
 /** Outcomes that depend on the group's state, and cannot be read from a single entry. */
 export interface Decisions {
   /** The group's forks. */
-  readonly branches: readonly ForkPoint[];
+  readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];
   /** The seqs of admin-only records whose author was an admin. */

@@ -22,10 +22,10 @@ const retires = (author: string, who: string) => by(author, { kind: 'retire', wh
 
 /** Ada has founded the group, and has invited Ben. */
 function rosterWith(records, forks = []) {
-  const roster = new Roster(ada, { isProven: () => true, verify }, forks);
+  const roster = new Roster(ada, { isSigned: () => true, verify }, forks);
   let seq = 1;
   for (const record of [admits(ada, ben, invite(ada, null)), ...records])
-    roster.noteFinal({ ...record, seq: ++seq });
+    roster.applyCommitted({ ...record, seq: ++seq });
   return roster;
 }
 
@@ -40,7 +40,7 @@ test('a removal takes a device that is linked at that moment, in every order, fi
   ]) {
     for (const finals of [0, 1, 2]) {
       const roster = rosterWith(order.slice(0, finals));
-      for (const record of order.slice(finals)) roster.notePending(record);
+      for (const record of order.slice(finals)) roster.applyPending(record);
       expect([roster.isMember(ben), roster.isMember(phone)]).toEqual([false, false]);
     }
   }
@@ -49,11 +49,11 @@ test('a removal takes a device that is linked at that moment, in every order, fi
 test('of two devices that retire each other the first in the log stays, also where the other was pending first', () => {
   const [first, second] = [retires(ben, phone), retires(phone, ben)];
   const roster = rosterWith([links(ben, phone)]);
-  roster.notePending(second);
+  roster.applyPending(second);
   expect(roster.devicesOf(ben)).toEqual([phone]);
-  expect(roster.noteDecided(first)).toBe(true);
+  expect(roster.applyCommittedElsewhere(first)).toBe(true);
   expect(roster.devicesOf(ben)).toEqual([ben]);
-  for (const record of [first, second]) roster.noteFinal(record);
+  for (const record of [first, second]) roster.applyCommitted(record);
   expect(roster.devicesOf(ben)).toEqual([ben]);
 });
 
@@ -91,7 +91,7 @@ test('a retirement ends the invites by and for a device, but not its recorded re
       roster.termsProblemWith({ invite: one, who: thief }, 0),
     );
   expect(problems()).toEqual(['revoked', 'revoked', 'revoked', 'revoked', null]);
-  roster.notePending(by(ada, { kind: 'remove', who: ben }));
+  roster.applyPending(by(ada, { kind: 'remove', who: ben }));
   expect(new Set(problems())).toEqual(new Set(['maker']));
 });
 
@@ -107,9 +107,9 @@ test('no member takes over a recovery invite, or reopens one that was revoked', 
 
 test('a fork by a linked device makes its person an interim admin, until any device of an admin follows', () => {
   const roster = rosterWith([links(ben, phone), links(ada, tablet)], [{ by: phone, from: 10 }]);
-  roster.noteVoters(10, [phone]);
+  roster.applyVoters(10, [phone]);
   expect(roster.admins).toEqual(new Set([ada, tablet, ben, phone]));
-  roster.noteVoters(11, [phone, tablet]);
+  roster.applyVoters(11, [phone, tablet]);
   expect(roster.admins).toEqual(new Set([ada, tablet]));
 });
 

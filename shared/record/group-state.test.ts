@@ -18,14 +18,14 @@ test('the newest name applies, even while it is pending', () => {
   const state = new GroupProfile(() => true);
   expect([state.groupName, state.nameOf(ada)]).toEqual(['', null]);
   const [first, second] = [saying(1, 1, MEMBER_NAME, 'Ada'), saying(2, 1, MEMBER_NAME, 'Ada L.')];
-  expect(state.notePending(first)).toBe(true);
+  expect(state.applyPending(first)).toBe(true);
   expect(state.nameOf(ada)).toBe('Ada');
-  state.notePending(second);
-  state.noteFinal(first);
+  state.applyPending(second);
+  state.applyCommitted(first);
   expect(state.nameOf(ada)).toBe('Ada L.');
-  state.noteFinal(second);
-  state.noteFinal(saying(3, 2, GROUP_NAME, 'Lake weekend'));
-  expect(state.noteFinal(saying(4, 2, TEXT, 'Hello'))).toBe(false);
+  state.applyCommitted(second);
+  state.applyCommitted(saying(3, 2, GROUP_NAME, 'Lake weekend'));
+  expect(state.applyCommitted(saying(4, 2, TEXT, 'Hello'))).toBe(false);
   expect([state.groupName, state.nameOf(ada), state.nameOf(ben)]).toEqual([
     'Lake weekend',
     'Ada L.',
@@ -38,15 +38,15 @@ test('a name dates from the voter set or rename that introduced it; a member fro
   state.noteVoters(1, [{ key: ada }]);
   expect(state.noteVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
   expect(state.noteVoters(5, [{ key: ben }])).toBe(false);
-  state.noteFinal(saying(7, 1, MEMBER_NAME, 'Ben'));
-  state.noteFinal(saying(8, 1, MEMBER_NAME, 'Ben'));
+  state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ben'));
+  state.applyCommitted(saying(8, 1, MEMBER_NAME, 'Ben'));
   expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
 });
 
 test('a member has the same join seq whether names or voter sets are read first', () => {
   const state = new GroupProfile(() => true);
-  state.noteFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
+  state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.noteVoters(1, [{ key: ada }]);
   state.noteVoters(4, [{ key: ada }, { key: ben }]);
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
@@ -55,16 +55,16 @@ test('a member has the same join seq whether names or voter sets are read first'
 
 test('a member cannot rename another member', () => {
   const state = new GroupProfile(({ author }) => author === ben);
-  expect(state.noteFinal(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
+  expect(state.applyCommitted(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
   expect(state.nameOf(ada)).toBeNull();
 });
 
 test('a departure lasts until the member announces a name again', () => {
   const state = new GroupProfile(() => true);
-  state.noteFinal(saying(1, 1, DEPARTURE, ''));
-  state.noteFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
+  state.applyCommitted(saying(1, 1, DEPARTURE, ''));
+  state.applyCommitted(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);
-  state.noteFinal(saying(3, 1, MEMBER_NAME, 'Ada'));
+  state.applyCommitted(saying(3, 1, MEMBER_NAME, 'Ada'));
   expect([...state.departed]).toEqual([]);
 });
 
@@ -75,11 +75,11 @@ test("a member's features are the ones that member last announced, even while pe
     return { ...messageOf(n, author), seq: n, body };
   };
   expect(state.featuresOf(ada)).toBe(0);
-  expect(state.notePending(says(1, 1, 6))).toBe(true);
+  expect(state.applyPending(says(1, 1, 6))).toBe(true);
   // This record is forged in Ben's name.
-  expect(state.noteFinal(says(3, 2, 6))).toBe(false);
+  expect(state.applyCommitted(says(3, 2, 6))).toBe(false);
   expect([state.featuresOf(ada), state.featuresOf(ben)]).toEqual([6, 0]);
-  state.noteFinal(says(1, 1, 6));
-  state.noteFinal(says(4, 1, 2));
+  state.applyCommitted(says(1, 1, 6));
+  state.applyCommitted(says(4, 1, 2));
   expect(state.featuresOf(ada)).toBe(2);
 });

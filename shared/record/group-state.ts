@@ -25,7 +25,7 @@ interface Naming {
 }
 
 export class GroupProfile {
-  readonly #isProven: (message: Message) => boolean;
+  readonly #isSigned: (message: Message) => boolean;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest pending name of each device, and of the group, in arrival order. */
   readonly #pending = new Map<PeerKey | null, Naming>();
@@ -38,17 +38,17 @@ export class GroupProfile {
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
-  /** `isProven` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
+  /** `isSigned` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
   constructor(
-    isProven: (message: Message) => boolean,
+    isSigned: (message: Message) => boolean,
     persons: () => Persons | undefined = () => undefined,
   ) {
     this.#persons = persons;
-    this.#isProven = isProven;
+    this.#isSigned = isSigned;
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
-  noteFinal(message: Message & { readonly seq: Seq }): boolean {
+  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
     if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
@@ -74,7 +74,7 @@ export class GroupProfile {
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */
-  notePending(message: Message): boolean {
+  applyPending(message: Message): boolean {
     if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
@@ -140,14 +140,14 @@ export class GroupProfile {
 
   #noteFeatures(message: Message): boolean {
     const payload = message.body[0] === FEATURES ? payloadOf(message.body) : null;
-    if (payload?.kind !== 'features' || !this.#isProven(message)) return false;
+    if (payload?.kind !== 'features' || !this.#isSigned(message)) return false;
     this.#features.set(message.author, payload.features);
     return true;
   }
 
   #noteDeparture(message: Message): boolean {
     if (message.body[0] !== DEPARTURE || payloadOf(message.body).kind !== 'departure') return false;
-    if (this.#departed.has(message.author) || !this.#isProven(message)) return false;
+    if (this.#departed.has(message.author) || !this.#isSigned(message)) return false;
     this.#departed.add(message.author);
     return true;
   }
@@ -161,7 +161,7 @@ export class GroupProfile {
     if (!isControlRecord(message.body)) return null;
     const payload = payloadOf(message.body);
     const isNaming = payload.kind === 'group-name' || payload.kind === 'member-name';
-    if (!isNaming || !this.#isProven(message)) return null;
+    if (!isNaming || !this.#isSigned(message)) return null;
     const whom = payload.kind === 'group-name' ? null : message.author;
     return { whom, name: payload.name, by: message.id };
   }

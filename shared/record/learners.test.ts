@@ -25,7 +25,7 @@ function directory(isSigned = true): LearnerDirectory {
 }
 
 function record(by: number, type: number, content: Uint8Array, after: string | null = null) {
-  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+  const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
   const body = encodeRecord({ type, salt: new Uint8Array(16), content }, proof);
   return { ...messageOf(++count, by), after, body, seq: count };
 }

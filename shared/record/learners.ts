@@ -20,7 +20,7 @@ type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
  * only in the record right after the admission, and only until the member has spoken.
  */
 export class LearnerDirectory {
-  readonly #isProven: (message: Message) => boolean;
+  readonly #isSigned: (message: Message) => boolean;
   readonly #rights: () => Rights | undefined;
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
@@ -31,8 +31,8 @@ export class LearnerDirectory {
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
   /** `rights` is the group's roster; undefined until this peer has a group. */
-  constructor(isProven: (message: Message) => boolean, rights: () => Rights | undefined) {
-    this.#isProven = isProven;
+  constructor(isSigned: (message: Message) => boolean, rights: () => Rights | undefined) {
+    this.#isSigned = isSigned;
     this.#rights = rights;
   }
 
@@ -119,7 +119,7 @@ export class LearnerDirectory {
 
   #payloadOf(message: Message): Extract<Payload, { kind: 'learner' | 'browsers' }> | null {
     if (message.body[0] !== LEARNER && message.body[0] !== BROWSERS) return null;
-    const payload = verifiedPayloadOf(message, this.#isProven);
+    const payload = verifiedPayloadOf(message, this.#isSigned);
     return payload.kind === 'learner' || payload.kind === 'browsers' ? payload : null;
   }
 }

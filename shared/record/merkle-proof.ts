@@ -3,14 +3,14 @@
  * record carries the signature and its Merkle path, so it can be verified without the others, and a paste of a thousand
  * lines needs few signatures.
  */
-import { STEP_BYTES, STEPS_MAX, type MerkleProof, type Sha256 } from './record.ts';
+import { SIBLING_HASH_BYTES, MERKLE_DEPTH_MAX, type MerkleProof, type Sha256 } from './record.ts';
 
 /** The most records under one signature. */
-export const SIGNED_BATCH_MAX = 2 ** STEPS_MAX;
+export const SIGNED_BATCH_MAX = 2 ** MERKLE_DEPTH_MAX;
 
 /** Reused buffers for one tree level and for one pair of siblings: allocating per hash would cost too much. */
-const level = new Uint8Array(SIGNED_BATCH_MAX * STEP_BYTES);
-const pair = new Uint8Array(2 * STEP_BYTES);
+const level = new Uint8Array(SIGNED_BATCH_MAX * SIBLING_HASH_BYTES);
+const pair = new Uint8Array(2 * SIBLING_HASH_BYTES);
 /** Reused buffer for the hash of a pair. */
 const node = new Uint8Array(32);
 
@@ -22,23 +22,28 @@ export function buildMerkleTree(
   sha256: Sha256,
   digests: readonly Uint8Array[],
 ): { readonly root: Uint8Array; readonly paths: readonly Uint8Array[] } {
-  const pathBytes = Math.ceil(Math.log2(digests.length)) * STEP_BYTES;
+  const pathBytes = Math.ceil(Math.log2(digests.length)) * SIBLING_HASH_BYTES;
   const paths = new Uint8Array(digests.length * pathBytes);
-  for (const [place, digest] of digests.entries()) copyStep(digest, 0, level, place);
+  for (const [leafIndex, digest] of digests.entries()) copyStep(digest, 0, level, leafIndex);
   let root = digests[0] as Uint8Array;
   let count = digests.length;
   for (let height = 0; count > 1; height++) {
     // A missing sibling is all zeros.
-    level.fill(0, count * STEP_BYTES, (count + 1) * STEP_BYTES);
-    for (let place = 0; place < digests.length; place++) {
-      copyStep(level, (place >> height) ^ 1, paths, (place * pathBytes) / STEP_BYTES + height);
+    level.fill(0, count * SIBLING_HASH_BYTES, (count + 1) * SIBLING_HASH_BYTES);
+    for (let leafIndex = 0; leafIndex < digests.length; leafIndex++) {
+      copyStep(
+        level,
+        (leafIndex >> height) ^ 1,
+        paths,
+        (leafIndex * pathBytes) / SIBLING_HASH_BYTES + height,
+      );
     }
     count = Math.ceil(count / 2);
-    for (let place = 0; place < count; place++) {
-      copyStep(level, 2 * place, pair, 0);
-      copyStep(level, 2 * place + 1, pair, 1);
+    for (let leafIndex = 0; leafIndex < count; leafIndex++) {
+      copyStep(level, 2 * leafIndex, pair, 0);
+      copyStep(level, 2 * leafIndex + 1, pair, 1);
       root = sha256(pair, node);
-      copyStep(root, 0, level, place);
+      copyStep(root, 0, level, leafIndex);
     }
   }
   return {
@@ -51,11 +56,11 @@ export function buildMerkleTree(
 export function merkleRootOf(
   sha256: Sha256,
   digest: Uint8Array,
-  { path, place }: MerkleProof,
+  { path, leafIndex }: MerkleProof,
 ): Uint8Array {
   let node = digest;
-  for (let height = 0; height < path.length / STEP_BYTES; height++) {
-    const side = (place >> height) & 1;
+  for (let height = 0; height < path.length / SIBLING_HASH_BYTES; height++) {
+    const side = (leafIndex >> height) & 1;
     copyStep(node, 0, pair, side);
     copyStep(path, height, pair, side ^ 1);
     node = sha256(pair);
@@ -63,9 +68,9 @@ export function merkleRootOf(
   return node;
 }
 
-/** Copies one tree node. Offsets are in units of `STEP_BYTES`. */
+/** Copies one tree node. Offsets are in units of `SIBLING_HASH_BYTES`. */
 function copyStep(from: Uint8Array, at: number, to: Uint8Array, toAt: number): void {
-  for (let i = 0; i < STEP_BYTES; i++) {
-    to[toAt * STEP_BYTES + i] = from[at * STEP_BYTES + i] as number;
+  for (let i = 0; i < SIBLING_HASH_BYTES; i++) {
+    to[toAt * SIBLING_HASH_BYTES + i] = from[at * SIBLING_HASH_BYTES + i] as number;
   }
 }

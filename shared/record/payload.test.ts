@@ -24,7 +24,7 @@ import {
 } from './record.ts';
 import { payloadOf } from './payload.ts';
 
-const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
 const ID = '01941f29-7c00-7abc-8def-0123456789ab';
 
 function record(type: number, content: Uint8Array): Uint8Array {

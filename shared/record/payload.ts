@@ -200,9 +200,9 @@ export type IsSigned = (message: Message) => boolean;
  * kept, and flagged as unsigned.
  */
 export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload {
-  const said = payloadOf(message.body);
-  if (said.kind === 'erased' || said.kind === 'unknown' || isSigned(message)) return said;
-  return said.kind === 'text' ? { ...said, isUnsigned: true } : VOID;
+  const payload = payloadOf(message.body);
+  if (payload.kind === 'erased' || payload.kind === 'unknown' || isSigned(message)) return payload;
+  return payload.kind === 'text' ? { ...payload, isUnsigned: true } : VOID;
 }
 
 /** A pending message in the form in which the peer reports it. */
@@ -213,7 +213,7 @@ export function pendingMessageOf(
   personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): PendingMessage {
   const { after, author, id, sentAt } = message;
-  const said = verifiedPayloadOf(message, isSigned);
+  const payload = verifiedPayloadOf(message, isSigned);
   const person = personOf(author);
   return {
     id,
@@ -221,16 +221,16 @@ export function pendingMessageOf(
     ...(person !== author && { device: author }),
     after,
     sentAt,
-    said,
+    said: payload,
     n,
   };
 }
 
 /** Decodes a message body without checking its signature. */
 export function payloadOf(bytes: Uint8Array): Payload {
-  const said = decodePayload(bytes);
-  const isRead = said.kind !== 'unknown' && said.kind !== 'erased';
-  return isRead || !(isControlRecord(bytes) || isAmendment(bytes)) ? said : VOID;
+  const payload = decodePayload(bytes);
+  const isRead = payload.kind !== 'unknown' && payload.kind !== 'erased';
+  return isRead || !(isControlRecord(bytes) || isAmendment(bytes)) ? payload : VOID;
 }
 
 function decodePayload(bytes: Uint8Array): Payload {
@@ -348,8 +348,8 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
 
 /** The topic that a filing assigns to its author's next record; null for other record types. */
 export function filingIn(body: Uint8Array): TopicId | null {
-  const said = body[0] === FILING ? payloadOf(body) : null;
-  return said?.kind === 'filing' ? said.topic : null;
+  const payload = body[0] === FILING ? payloadOf(body) : null;
+  return payload?.kind === 'filing' ? payload.topic : null;
 }
 
 function as<Kind extends string, Content extends object>(

@@ -126,25 +126,26 @@ const DIGEST_BYTES = 32;
 export const SALT_BYTES = 16;
 export const SIGNATURE_BYTES = 64;
 /** Length of each sibling hash in a Merkle path. */
-export const STEP_BYTES = 16;
+export const SIBLING_HASH_BYTES = 16;
 /**
  * Maximum Merkle tree depth: 2^5 records share one signature of 40 µs. Another level would save less than its 16 bytes
  * cost on every connection and disk.
  */
-export const STEPS_MAX = 5;
+export const MERKLE_DEPTH_MAX = 5;
 /** Length of the header before the Merkle path. */
-const HEAD_BYTES = 4 + SIGNATURE_BYTES;
+const HEADER_BYTES = 4 + SIGNATURE_BYTES;
 /** What a record adds to its content at most. */
-export const RECORD_OVERHEAD_MAX = HEAD_BYTES + STEPS_MAX * STEP_BYTES + SALT_BYTES;
+export const RECORD_OVERHEAD_MAX =
+  HEADER_BYTES + MERKLE_DEPTH_MAX * SIBLING_HASH_BYTES + SALT_BYTES;
 
 const NOTHING = new Uint8Array(0);
 
 /** Reused buffer for hashing: allocating one per record costs more than the hash. */
 const writer = new ByteWriter();
 /** Reused buffers for {@link chainedPart}, one per path length. */
-const lastingByStep = Array.from(
-  { length: STEPS_MAX + 1 },
-  (_, steps) => new Uint8Array(HEAD_BYTES + steps * STEP_BYTES + DIGEST_BYTES),
+const chainedByDepth = Array.from(
+  { length: MERKLE_DEPTH_MAX + 1 },
+  (_, depth) => new Uint8Array(HEADER_BYTES + depth * SIBLING_HASH_BYTES + DIGEST_BYTES),
 );
 
 /** Returns uninitialised memory. For many records, slices of a larger block cost a tenth of separate allocations. */
@@ -156,10 +157,10 @@ const newBytes: Allocate = (length) => new Uint8Array(length);
 export type Sha256 = (bytes: Uint8Array, into?: Uint8Array) => Uint8Array;
 
 /** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
-const digested = new Uint8Array(73 + DIGEST_BYTES);
-const digestedView = new DataView(digested.buffer);
+const digestInput = new Uint8Array(73 + DIGEST_BYTES);
+const digestInputView = new DataView(digestInput.buffer);
 /** The last field of `digested`, so that the content digest is written in place. */
-const contentHash = digested.subarray(73);
+const contentHash = digestInput.subarray(73);
 /** For {@link digestOf}. */
 const lastDigest = new Uint8Array(DIGEST_BYTES);
 
@@ -184,37 +185,37 @@ export interface RecordContext {
 /** A record's proof of authorship: the signature over a Merkle root, and the path to that root. */
 export interface MerkleProof {
   /** The record's leaf index. */
-  readonly place: number;
-  /** The sibling hashes from the leaf to the root, {@link STEP_BYTES} each. */
+  readonly leafIndex: number;
+  /** The sibling hashes from the leaf to the root, {@link SIBLING_HASH_BYTES} each. */
   readonly path: Uint8Array;
   readonly signature: Uint8Array;
 }
 
 /** A decoded record. An erased one has neither salt nor content. */
-export interface Record extends UnsignedRecord {
+export interface DecodedRecord extends UnsignedRecord {
   readonly proof: MerkleProof;
 }
 
 export function encodeRecord(
   { type, salt, content }: UnsignedRecord,
-  { path, place, signature }: MerkleProof,
+  { path, leafIndex, signature }: MerkleProof,
   allocate: Allocate = newBytes,
 ): Uint8Array {
-  const saltAt = HEAD_BYTES + path.length;
+  const saltAt = HEADER_BYTES + path.length;
   const bytes = allocate(saltAt + SALT_BYTES + content.length);
   bytes[0] = type;
-  bytes[1] = path.length / STEP_BYTES;
-  bytes[2] = place >>> 8;
-  bytes[3] = place;
+  bytes[1] = path.length / SIBLING_HASH_BYTES;
+  bytes[2] = leafIndex >>> 8;
+  bytes[3] = leafIndex;
   bytes.set(signature, 4);
-  bytes.set(path, HEAD_BYTES);
+  bytes.set(path, HEADER_BYTES);
   bytes.set(salt, saltAt);
   bytes.set(content, saltAt + SALT_BYTES);
   return bytes;
 }
 
 /** Null if malformed. The result's fields are views into `bytes`. */
-export function decodeRecord(bytes: Uint8Array): Record | null {
+export function decodeRecord(bytes: Uint8Array): DecodedRecord | null {
   const at = saltAt(bytes);
   if (at === null) return null;
   const erased = isErased(bytes);
@@ -223,18 +224,18 @@ export function decodeRecord(bytes: Uint8Array): Record | null {
     salt: erased ? NOTHING : bytes.subarray(at, at + SALT_BYTES),
     content: erased ? NOTHING : bytes.subarray(at + SALT_BYTES),
     proof: {
-      place: ((bytes[2] as number) << 8) | (bytes[3] as number),
-      path: bytes.subarray(HEAD_BYTES, at),
-      signature: bytes.subarray(4, HEAD_BYTES),
+      leafIndex: ((bytes[2] as number) << 8) | (bytes[3] as number),
+      path: bytes.subarray(HEADER_BYTES, at),
+      signature: bytes.subarray(4, HEADER_BYTES),
     },
   };
 }
 
 /** The offset of the salt, or of the digest in an erased record; null if malformed. */
 function saltAt(bytes: Uint8Array): number | null {
-  const steps = bytes[1] ?? 0;
-  const at = HEAD_BYTES + steps * STEP_BYTES;
-  if (steps > STEPS_MAX || (bytes[0] ?? 0) >= (ERASED | DELETION)) return null;
+  const depth = bytes[1] ?? 0;
+  const at = HEADER_BYTES + depth * SIBLING_HASH_BYTES;
+  if (depth > MERKLE_DEPTH_MAX || (bytes[0] ?? 0) >= (ERASED | DELETION)) return null;
   return bytes.length - at >= (isErased(bytes) ? DIGEST_BYTES : SALT_BYTES) ? at : null;
 }
 
@@ -295,11 +296,11 @@ export function isAmendment(bytes: Uint8Array): boolean {
 export function chainedPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
   const at = saltAt(bytes);
   if (at === null) return bytes;
-  const lasting = lastingByStep[bytes[1] as number] as Uint8Array;
-  lasting.set(bytes.subarray(0, at));
-  lasting[0] = (bytes[0] as number) | ERASED;
-  lasting.set(contentDigest(sha256, bytes, at), at);
-  return lasting;
+  const chained = chainedByDepth[bytes[1] as number] as Uint8Array;
+  chained.set(bytes.subarray(0, at));
+  chained[0] = (bytes[0] as number) | ERASED;
+  chained.set(contentDigest(sha256, bytes, at), at);
+  return chained;
 }
 
 /** The length of {@link chainedPart}; null if malformed. */
@@ -337,39 +338,39 @@ export function textIn(bytes: Uint8Array): Uint8Array | null {
 /** The digest of a record's content and context, from which its signature and id derive. Valid until the next call. */
 export function digestOf(
   sha256: Sha256,
-  saying: RecordContext,
+  context: RecordContext,
   bytes: Uint8Array,
 ): Uint8Array | null {
   const at = saltAt(bytes);
   if (at === null) return null;
   const type = (bytes[0] as number) & ~ERASED;
-  return sha256(digestedOf(saying, type, contentDigest(sha256, bytes, at)), lastDigest);
+  return sha256(digestInputOf(context, type, contentDigest(sha256, bytes, at)), lastDigest);
 }
 
 /** Like {@link digestOf}, for an unsigned record. The result is newly allocated. */
 export function digestOfUnsigned(
   sha256: Sha256,
-  saying: RecordContext,
-  draft: UnsignedRecord,
+  context: RecordContext,
+  unsigned: UnsignedRecord,
 ): Uint8Array {
   writer.reset();
-  writer.bytes(draft.salt);
-  writer.bytes(draft.content);
-  return sha256(digestedOf(saying, draft.type, sha256(writer.peek(), contentHash)));
+  writer.bytes(unsigned.salt);
+  writer.bytes(unsigned.content);
+  return sha256(digestInputOf(context, unsigned.type, sha256(writer.peek(), contentHash)));
 }
 
 /** Lays out the bytes that a record's digest covers; `content` is the digest of salt and content. */
-function digestedOf(saying: RecordContext, type: number, content: Uint8Array): Uint8Array {
-  const { group, author, after, sentAt } = saying;
-  digested.set(group);
-  assert(writeKey(author, digested, 16), 'an author is a key');
-  if (after === null) digested.fill(0, 48, 64);
-  else assert(writeUuid(after, digested, 48), 'a message is known by a UUID');
-  digestedView.setUint32(64, Math.floor(sentAt / 0x1_0000_0000));
-  digestedView.setUint32(68, sentAt >>> 0);
-  digested[72] = type;
+function digestInputOf(context: RecordContext, type: number, content: Uint8Array): Uint8Array {
+  const { group, author, after, sentAt } = context;
+  digestInput.set(group);
+  assert(writeKey(author, digestInput, 16), 'an author is a key');
+  if (after === null) digestInput.fill(0, 48, 64);
+  else assert(writeUuid(after, digestInput, 48), 'a message is known by a UUID');
+  digestInputView.setUint32(64, Math.floor(sentAt / 0x1_0000_0000));
+  digestInputView.setUint32(68, sentAt >>> 0);
+  digestInput[72] = type;
   if (content !== contentHash) contentHash.set(content);
-  return digested;
+  return digestInput;
 }
 
 function writeTime(bytes: Uint8Array, at: number, time: number): void {

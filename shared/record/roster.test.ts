@@ -46,8 +46,8 @@ function removes(by: number, who: PeerKey): Message & { seq: number } {
 
 /** A group founded by Ada. */
 function rosterWith(...acts: readonly (Message & { seq: number })[]): Roster {
-  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
-  for (const each of acts) roster.noteFinal(each);
+  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  for (const each of acts) roster.applyCommitted(each);
   return roster;
 }
 
@@ -55,11 +55,11 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   const invite = inviteBy(ada, { uses: 1 });
   const [byAda, byBen] = [admits(1, cleo, invite), admits(2, dan, invite)];
   const roster = rosterWith(admits(1, ben));
-  roster.notePending(byBen);
+  roster.applyPending(byBen);
   expect([roster.isMember(dan), roster.isFinalMember(dan)]).toEqual([true, false]);
-  roster.noteFinal(byAda);
+  roster.applyCommitted(byAda);
   expect([roster.isMember(cleo), roster.isMember(dan)]).toEqual([true, false]);
-  roster.noteFinal(byBen);
+  roster.applyCommitted(byBen);
   expect(roster.isMember(dan)).toBe(false);
   const admission = { invite, who: dan, signature };
   expect(roster.finalProblemWith(admission, NOW)).toBe('used');
@@ -74,15 +74,15 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
   const { maker, ...invite } = inviteBy(ada, terms);
   const made = act(1, INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
-  roster.noteFinal(admits(1, cleo, { ...invite, maker }));
+  roster.applyCommitted(admits(1, cleo, { ...invite, maker }));
   expect(roster.isMember(cleo)).toBe(false);
 });
 
 test('rejects an invite that its maker has not signed, and an admission without its private key', () => {
   for (const wrong of [1, 2]) {
     let asked = 0;
-    const roster = new Roster(ada, { isProven: () => true, verify: () => ++asked !== wrong });
-    roster.noteFinal(admits(1, ben));
+    const roster = new Roster(ada, { isSigned: () => true, verify: () => ++asked !== wrong });
+    roster.applyCommitted(admits(1, ben));
     expect(roster.isMember(ben)).toBe(false);
   }
 });
@@ -90,16 +90,16 @@ test('rejects an invite that its maker has not signed, and an admission without 
 test('only admins remove members, and the records of a removed member are ignored', () => {
   const roster = rosterWith(admits(1, ben), admits(1, cleo), removes(2, cleo));
   expect(roster.isMember(cleo)).toBe(true);
-  roster.noteFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
+  roster.applyCommitted(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
   // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
-  roster.notePending(byAda);
+  roster.applyPending(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([true, false]);
-  roster.noteFinal(byBen);
-  roster.noteFinal(byAda);
+  roster.applyCommitted(byBen);
+  roster.applyCommitted(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([false, true]);
   expect([...roster.admins]).toEqual([ben]);
-  roster.noteFinal(admits(2, ada));
+  roster.applyCommitted(admits(2, ada));
   expect(roster.isMember(ada)).toBe(false);
 });
 
@@ -112,13 +112,13 @@ test('every admission chain leads back to the founder, even through a removed me
 test('verifies each of many pending admissions at most twice', () => {
   let checks = 0;
   const verify = (): boolean => ++checks > 0;
-  const roster = new Roster(ada, { isProven: () => true, verify });
+  const roster = new Roster(ada, { isSigned: () => true, verify });
   const invite = inviteBy(ada);
   const newcomers = Array.from({ length: 100 }, (_, i) => i.toString(16).padStart(64, 'e'));
   const admissions = newcomers.map((who) => admits(1, who, invite));
-  for (const each of admissions) roster.notePending(each);
+  for (const each of admissions) roster.applyPending(each);
   for (const each of admissions) {
-    roster.noteFinal(each);
+    roster.applyCommitted(each);
     // A peer reads the removed members after each batch.
     expect(roster.removed.size).toBe(0);
   }

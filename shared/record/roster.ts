@@ -41,7 +41,7 @@ export { type Verify, verifyAdmission } from './membership.ts';
 /** Signature checks that the caller provides. */
 export interface RosterChecks {
   /** Whether a message has its author's valid signature. */
-  readonly isProven: (message: Message) => boolean;
+  readonly isSigned: (message: Message) => boolean;
   readonly verify: Verify;
 }
 
@@ -55,7 +55,7 @@ export class Roster {
    * Cache of signature checks. Pending records are reapplied whenever one becomes final, and a member can create any
    * number of pending admissions.
    */
-  readonly #checked = new WeakMap<Message, boolean>();
+  readonly #signatureCache = new WeakMap<Message, boolean>();
   /** The state with the pending records applied in arrival order; computed lazily. */
   #withPending: RosterState | null = null;
   readonly #forks: ForkHistory;
@@ -72,15 +72,15 @@ export class Roster {
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `branches`: the group's forks, in log order. `isChat`: see {@link RosterState.isChat}. */
+  /** `forks`: the group's forks, in log order. `isChat`: see {@link RosterState.isChat}. */
   constructor(
     founder: PeerKey,
     checks: RosterChecks,
-    branches: readonly ForkPoint[] = [],
+    forks: readonly ForkPoint[] = [],
     isChat = false,
   ) {
     this.#checks = checks;
-    this.#forks = new ForkHistory(branches);
+    this.#forks = new ForkHistory(forks);
     this.#members.set(founder, [1, Infinity]);
     this.#final = new RosterState({
       admittedDevices: new Map([
@@ -97,27 +97,28 @@ export class Roster {
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
-  noteFinal(message: Message & { readonly seq: Seq }): boolean {
-    if (needsAdmin(message.body)) this.#noteAdminRecord(message);
-    this.#noteDeparture(message);
+  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
+    if (needsAdmin(message.body)) this.#applyAdminRecord(message);
+    this.#applyDeparture(message);
     if (!this.#isMembershipRecord(message)) return false;
     this.#applyTo(this.#final, message, message.seq);
-    this.#noteMember(message);
+    this.#applyMembershipSpan(message);
     this.#pending.delete(message.id);
     this.#withPending = null;
     return true;
   }
 
-  #noteMember({ body, id, seq }: Message & { readonly seq: Seq }): void {
+  #applyMembershipSpan({ body, id, seq }: Message & { readonly seq: Seq }): void {
     const payload = payloadOf(body);
     if (payload.kind !== 'admission' && payload.kind !== 'removal' && payload.kind !== 'retirement')
       return;
     const { who } = payload;
-    const entrant = this.#final.admittedDevices.get(who);
-    const decisive = payload.kind === 'admission' ? entrant?.voucher : this.#final.removed.get(who);
-    if (entrant === undefined || decisive?.id !== id) return;
-    const { person } = entrant;
-    const from = entrant.seq ?? seq;
+    const admitted = this.#final.admittedDevices.get(who);
+    const decisive =
+      payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(who);
+    if (admitted === undefined || decisive?.id !== id) return;
+    const { person } = admitted;
+    const from = admitted.seq ?? seq;
     if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
     else if (payload.kind === 'removal')
       this.#members.set(person, [this.#members.get(person)?.[0] ?? from, seq]);
@@ -126,11 +127,11 @@ export class Roster {
   }
 
   /** Announcing a name cancels a device's departure, as in `GroupProfile`. */
-  #noteDeparture(message: Message & { readonly seq: Seq }): void {
+  #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAbout =
       body[0] === DEPARTURE || (body[0] === MEMBER_NAME && this.#departed.has(author));
-    if (!isAbout || payloadOf(body).kind === 'void' || !this.#checks.isProven(message)) return;
+    if (!isAbout || payloadOf(body).kind === 'void' || !this.#checks.isSigned(message)) return;
     if (body[0] === MEMBER_NAME) {
       this.#departed.delete(author);
       return;
@@ -145,13 +146,13 @@ export class Roster {
     return this.#final.isMember(who) && this.#final.ranks.isAdmin(this.#final.personOf(who), seq);
   }
 
-  #noteAdminRecord(message: Message & { readonly seq: Seq }): void {
+  #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAllowed =
       body[0] === MAILBOX
         ? this.mayFinallyChooseRelays(author, seq)
         : this.isFinalAdmin(author, seq);
-    if (!isAllowed || !this.#checks.isProven(message)) return;
+    if (!isAllowed || !this.#checks.isSigned(message)) return;
     this.#byAdmins.push(seq);
     const payload = payloadOf(body);
     if (payload.kind !== 'hiding') return;
@@ -166,7 +167,7 @@ export class Roster {
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */
-  notePending(message: Message): boolean {
+  applyPending(message: Message): boolean {
     if (!this.#isMembershipRecord(message) || this.#pending.has(message.id)) return false;
     this.#pending.set(message.id, message);
     if (this.#withPending !== null) this.#applyTo(this.#withPending, message, null);
@@ -177,7 +178,7 @@ export class Roster {
    * Applies a final voter set, which shows who has joined a fork. Call it before applying records that follow it in the
    * log. Idempotent.
    */
-  noteVoters(seq: Seq, voters: readonly PeerKey[]): void {
+  applyVoters(seq: Seq, voters: readonly PeerKey[]): void {
     if (!this.#forks.noteVoters(seq, voters)) return;
     this.#final.invalidateAdmins();
     this.#withPending = null;
@@ -187,18 +188,18 @@ export class Roster {
 
   #applyTo(state: RosterState, message: Message, seq: Seq | null): void {
     state.apply(message, seq, (admission) => {
-      const areSigned = this.#checked.get(message) ?? this.#areSigned(admission);
-      this.#checked.set(message, areSigned);
+      const areSigned = this.#signatureCache.get(message) ?? this.#areSigned(admission);
+      this.#signatureCache.set(message, areSigned);
       return areSigned;
     });
   }
 
   #isMembershipRecord(message: Message): boolean {
     const type = message.body[0] ?? 0;
-    if (type === DIRECT) return this.#checks.isProven(message);
+    if (type === DIRECT) return this.#checks.isSigned(message);
     const isOfDevices = type >= OWN_INVITE && type <= RETIREMENT;
     return (
-      (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isProven(message)
+      (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isSigned(message)
     );
   }
 
@@ -218,7 +219,7 @@ export class Roster {
       .map(({ id }) => id);
     const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
     return {
-      branches: this.#forks.all,
+      forks: this.#forks.all,
       removals,
       byAdmins: new Set(this.#byAdmins.slice(before)),
       members: this.#members,
@@ -246,7 +247,7 @@ export class Roster {
    * over all pending records but the admission of its author: if two admins removed each other, the first removal wins.
    * Returns false if it has no effect.
    */
-  noteDecided(message: Message): boolean {
+  applyCommittedElsewhere(message: Message): boolean {
     if (!isExclusion(message.body)) return false;
     const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
@@ -254,7 +255,7 @@ export class Roster {
     const state = before.length === 0 ? this.#final : new RosterState(this.#final);
     for (const voucher of before) this.#applyTo(state, voucher, null);
     if (!excludes(state, message)) return false;
-    if (!this.#checks.isProven(message)) return false;
+    if (!this.#checks.isSigned(message)) return false;
     const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
     this.#pending.clear();
     for (const each of [...before, message, ...pending]) this.#pending.set(each.id, each);
@@ -357,14 +358,14 @@ export class Roster {
    */
   recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, proofs } = this.#current;
-    const act = this.invites.get(key)?.isRevoked === true ? proofs.get(key) : removed.get(maker);
-    const acts: Message[] = [];
-    for (let next = act; next !== undefined && !acts.includes(next);) {
-      acts.unshift(next);
+    const record = this.invites.get(key)?.isRevoked === true ? proofs.get(key) : removed.get(maker);
+    const records: Message[] = [];
+    for (let next = record; next !== undefined && !records.includes(next);) {
+      records.unshift(next);
       next = proofs.get(this.personOf(next.author));
     }
-    const devices = acts.length === 0 ? [] : [maker, ...acts.map(({ author }) => author)];
-    return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...acts];
+    const devices = records.length === 0 ? [] : [maker, ...records.map(({ author }) => author)];
+    return [...new Set(devices.flatMap((device) => this.#linksTo(device))), ...records];
   }
 
   /** The admissions that lead from the person's first device to this device, in that order. */
@@ -412,7 +413,7 @@ export class Roster {
   isVoucherFor(who: PeerKey, message: Message): boolean {
     const payload = isAdmission(message.body) ? payloadOf(message.body) : null;
     if (payload?.kind !== 'admission' || payload.who !== who) return false;
-    return this.isMember(message.author) && this.#checks.isProven(message);
+    return this.isMember(message.author) && this.#checks.isSigned(message);
   }
 
   /** Like {@link problemWith}, by final messages alone. */
@@ -427,11 +428,11 @@ export class Roster {
   admissionChainOf(who: PeerKey): readonly Admission[] | null {
     const chain: Admission[] = [];
     for (let at = who; ;) {
-      const entrant = this.#current.admittedDevices.get(at);
-      if (entrant === undefined) return null;
-      if (entrant.admission === null) return chain.toReversed();
-      chain.push(entrant.admission);
-      at = entrant.admission.invite.maker;
+      const admitted = this.#current.admittedDevices.get(at);
+      if (admitted === undefined) return null;
+      if (admitted.admission === null) return chain.toReversed();
+      chain.push(admitted.admission);
+      at = admitted.admission.invite.maker;
     }
   }
 }

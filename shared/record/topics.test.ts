@@ -74,15 +74,15 @@ test.each<[string, readonly (readonly [number, TopicAction])[], object | undefin
   const topics = new Topics(() => true);
   const messages = acts.map(([author, what], i) => act(i + 1, author, what));
   const wanted = expected === undefined ? [] : [expected];
-  for (const message of messages) topics.notePending(message, rights);
+  for (const message of messages) topics.applyPending(message, rights);
   expect(topics.all).toMatchObject(wanted);
-  for (const message of messages) topics.noteFinal(message, rights);
+  for (const message of messages) topics.applyCommitted(message, rights);
   expect(topics.all).toMatchObject(wanted);
 });
 
 test('a forged record opens no topic', () => {
   const topics = new Topics(() => false);
-  topics.noteFinal(act(1, BEN, opens), rights);
+  topics.applyCommitted(act(1, BEN, opens), rights);
   expect(topics.all).toEqual([]);
 });
 

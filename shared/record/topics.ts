@@ -53,7 +53,7 @@ export class Topics {
   }
 
   /** Applies a final message; call in log order. Returns true if the topics may have changed. */
-  noteFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+  applyCommitted(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
     const act = this.#actIn(message);
     if (act === null) return false;
@@ -69,7 +69,7 @@ export class Topics {
   }
 
   /** Applies a pending message. Returns true if the topics may have changed. */
-  notePending(message: Message, rights: Rights): boolean {
+  applyPending(message: Message, rights: Rights): boolean {
     const act = this.#actIn(message);
     if (act === null || !rights.isMember(message.author)) return false;
     const author = rights.personOf(message.author);

@@ -53,10 +53,10 @@ export class InteractiveRun {
   /** The rule that the peers violated, if any; a violation ends the run. */
   broken: string | null = null;
 
-  constructor({ seed, names }: InteractiveSetup, witness: TraceListener) {
+  constructor({ seed, names }: InteractiveSetup, onTrace: TraceListener) {
     const ids = names.map((_, index) => index + 1);
     const options = { ...drawOptions(seed, 0), ...CALM, ids };
-    const hooks = { log: null, onSend: () => true, onStopped: () => {}, witness };
+    const hooks = { log: null, onSend: () => true, onStopped: () => {}, onTrace };
     this.#sim = new Simulation(core, options, hooks, HABITS);
     this.#faults = new FaultInjector(this.#sim, () => {});
     const hosts = names.map((name, index) =>

@@ -77,7 +77,7 @@ export interface SimulationHooks {
   /** A process exited by itself. */
   onStopped: (host: Host) => void;
   /** Receives every trace event of the run; none by default. */
-  readonly witness?: TraceListener | null;
+  readonly onTrace?: TraceListener | null;
 }
 
 /** All hosts, the network and the checkers of one run. */
@@ -131,25 +131,25 @@ export abstract class SimCluster {
   }
 
   get #isWatched(): boolean {
-    return (this.hooks.witness ?? null) !== null;
+    return (this.hooks.onTrace ?? null) !== null;
   }
 
   #frameWatch(): FrameObserver | null {
-    const { witness } = this.hooks;
-    if (witness === undefined || witness === null) return null;
+    const { onTrace } = this.hooks;
+    if (onTrace === undefined || onTrace === null) return null;
     return {
       sent: (way, frame, message, due) => {
         const [from, to] = [way.from.id, way.to.id];
         const content = frameContentOf(message, readText);
-        witness({ kind: 'sent', at: this.now, frame, from, to, content, due });
+        onTrace({ kind: 'sent', at: this.now, frame, from, to, content, due });
       },
-      arrived: (frame) => witness({ kind: 'arrived', at: this.now, frame }),
-      lost: (frame, byHand) => witness({ kind: 'lost', at: this.now, frame, byHand }),
+      arrived: (frame) => onTrace({ kind: 'arrived', at: this.now, frame }),
+      lost: (frame, byHand) => onTrace({ kind: 'lost', at: this.now, frame, byHand }),
     };
   }
 
   #testify(host: Host, fact: PeerTraceEvent | null): void {
-    if (fact !== null) this.hooks.witness?.({ ...fact, at: this.now, peer: host.id });
+    if (fact !== null) this.hooks.onTrace?.({ ...fact, at: this.now, peer: host.id });
   }
 
   /** Traces the checkers' verdict whenever it changes. */
@@ -161,14 +161,14 @@ export abstract class SimCluster {
       last?.final !== finalIds.size || last.open !== open.size || last.broken !== broken;
     if (!isNews) return;
     this.#judged = { final: finalIds.size, open: open.size, broken };
-    this.hooks.witness?.({ kind: 'judged', at: this.now, ...this.#judged });
+    this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#judged });
   }
 
   /** Traces a network partition; hosts are given by index. */
   tracePartition(sides: readonly (readonly number[])[]): void {
     const idsOf = (side: readonly number[]): PeerId[] =>
       side.flatMap((index) => this.hosts[index]?.id ?? []);
-    this.hooks.witness?.({ kind: 'splits', at: this.now, sides: sides.map(idsOf) });
+    this.hooks.onTrace?.({ kind: 'splits', at: this.now, sides: sides.map(idsOf) });
   }
 
   /** Lets both sides accept or refuse a connection before it opens. */

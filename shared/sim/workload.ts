@@ -160,7 +160,7 @@ export class Workload implements OperationSource {
     const linked = others.filter(({ id }) => links.has(id));
     if (linked.length > 0 && random.chance(REFUSALS)) {
       const reason = liar.nextRefusal(random, knowledge);
-      if (random.chance(0.5)) return this.#goOn(host, linked, knowledge.look.commitIndex);
+      if (random.chance(0.5)) return this.#fork(host, linked, knowledge.look.commitIndex);
       return { kind: 'refuse', host: index, to: random.pick(linked).id, reason };
     }
     const { to, frame } = liar.nextFrame(random, knowledge);
@@ -168,7 +168,7 @@ export class Workload implements OperationSource {
   }
 
   /** Announces a fork. Only a peer without a quorum may follow it, and heartbeats reveal which peers those are. */
-  #goOn({ index }: Host, linked: readonly Host[], commitIndex: Seq): SimAction {
+  #fork({ index }: Host, linked: readonly Host[], commitIndex: Seq): SimAction {
     const random = this.#lies;
     const lost = linked.filter(({ replica }) => replica?.status().established === false);
     const to = random.pick(lost.length > 0 ? lost : linked).id;

@@ -49,8 +49,8 @@ test('messages and first joins get consecutively numbered rows', () => {
 
 test('a new member who writes before becoming a voter gets one join row, above their message', () => {
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
-  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1))).toMatchObject([
     { kind: 'founded' },
     { seq: 2, kind: 'joined', people: [ben] },
@@ -100,8 +100,8 @@ test('of several removals of one member, only the first valid one gets a row', (
     removes(5, 2, 3),
     removes(6, 1, 3),
   );
-  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
@@ -116,8 +116,8 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
     choosesRelays(4, 1, 'wss://b.example'),
     choosesRelays(5, 1),
   );
-  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(2)).toMatchObject([
     { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
     { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
@@ -136,8 +136,8 @@ test('a hiding counts only if its author is an admin at that seq', () => {
     hides(7, 2, 2, false),
     hides(8, 1, 2),
   );
-  const roster = new Roster(ada, { isProven: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.noteFinal(entry);
+  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
   const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.decisionsFrom(1));
   expect(changes.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
@@ -171,7 +171,7 @@ test('a change of a message has no row, and counts only if it is signed', () => 
 test('a fork gets a row that names its author', () => {
   const log = story([1], [1, 2, 3], [2], [2, 3]);
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
-  const decided = { ...NOTHING_DECIDED, branches: [{ from: 3, by: ben }] };
+  const decided = { ...NOTHING_DECIDED, forks: [{ from: 3, by: ben }] };
   expect(rowsOf(byBen, EMPTY_VIEW, decided).slice(2)).toMatchObject([
     { seq: 3, kind: 'went-on', author: ben, protocol: { away: [ada, clara] } },
   ]);

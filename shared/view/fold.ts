@@ -87,7 +87,7 @@ interface Step {
 }
 
 export const NOTHING_DECIDED: Decisions = {
-  branches: [],
+  forks: [],
   removals: [],
   byAdmins: new Set(),
   members: new Map(),
@@ -95,12 +95,12 @@ export const NOTHING_DECIDED: Decisions = {
   stayed: new Set(),
 };
 
-/** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
+/** Folds the entries that follow `before.seq`. `decisions` must cover all of them. */
 export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
   isSigned: IsSigned,
-  decided = NOTHING_DECIDED,
+  decisions = NOTHING_DECIDED,
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
@@ -110,22 +110,27 @@ export function foldEntries(
     filings: { ...before.filings },
   };
   for (const entry of entries) {
-    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
+    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decisions);
     state = step.state;
     if (step.change !== null) changes.push(step.change);
   }
   return { state, changes };
 }
 
-function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided: Decisions): Step {
+function foldEntry(
+  state: BatchState,
+  entry: Entry,
+  isSigned: IsSigned,
+  decisions: Decisions,
+): Step {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, isSigned, decided);
+      return foldMessage(state, entry, isSigned, decisions);
     case 'voters': {
-      const step = foldVoters(state, entry, decided);
-      const isFork = decided.branches.some(({ from }) => from === entry.seq);
+      const step = foldVoters(state, entry, decisions);
+      const isFork = decisions.forks.some(({ from }) => from === entry.seq);
       return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'went-on' })
+        ? withRow(step.state, withPersonAsAuthor(entry, decisions), { kind: 'went-on' })
         : step;
     }
     case 'leader':
@@ -136,8 +141,8 @@ function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided:
 }
 
 /** The entry with a person as its author, in place of a device. */
-function withPersonAsAuthor(entry: Entry, decided: Decisions): Entry {
-  const author = personAt(decided, entry.author, entry.seq);
+function withPersonAsAuthor(entry: Entry, decisions: Decisions): Entry {
+  const author = personAt(decisions, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
 
@@ -145,29 +150,29 @@ function foldMessage(
   state: BatchState,
   signed: Entry,
   isSigned: IsSigned,
-  decided: Decisions,
+  decisions: Decisions,
 ): Step {
-  const { byAdmins, members, stayed } = decided;
-  const entry = withPersonAsAuthor(signed, decided);
+  const { byAdmins, members, stayed } = decisions;
+  const entry = withPersonAsAuthor(signed, decisions);
   const filing = filingIn(entry.body);
   const topic = topicOf(state.filings, signed, filing);
   if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be a thief's, so its signature proves nothing any more.
-  const isRetired = isRetiredAt(decided, signed.author, signed.seq);
-  const said = verifiedPayloadOf(signed, isRetired ? NEVER : isSigned);
-  switch (said.kind) {
+  const isRetired = isRetiredAt(decisions, signed.author, signed.seq);
+  const payload = verifiedPayloadOf(signed, isRetired ? NEVER : isSigned);
+  switch (payload.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
-      return withRow(state, entry, topic === undefined ? said : { ...said, topic });
+      return withRow(state, entry, topic === undefined ? payload : { ...payload, topic });
     case 'departure':
-      return stayed.has(entry.seq) ? { state, change: null } : withRow(state, entry, said);
+      return stayed.has(entry.seq) ? { state, change: null } : withRow(state, entry, payload);
     case 'pick': {
       const { author } = entry;
       const [from, until] = members.get(author) ?? [Infinity, 0];
       const belongs = from <= entry.seq && entry.seq < until;
-      return { state, change: belongs ? { ...said, author, seq: entry.seq } : null };
+      return { state, change: belongs ? { ...payload, author, seq: entry.seq } : null };
     }
     case 'deletion':
     case 'edit':
@@ -178,24 +183,24 @@ function foldMessage(
     case 'closing':
     case 'move':
     case 'hiding':
-      return { state, change: { ...said, author: entry.author, seq: entry.seq } };
+      return { state, change: { ...payload, author: entry.author, seq: entry.seq } };
     case 'group-name':
     case 'mailbox':
-      return foldSetting(state, entry, said);
+      return foldSetting(state, entry, payload);
     case 'group-info':
-      return foldInfo(state, entry, said, members);
+      return foldInfo(state, entry, payload, members);
     case 'member-name':
-      return foldName(state, entry, said);
+      return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, said, decided);
+      return foldExclusion(state, entry, payload, decisions);
     case 'admission': {
-      const { who } = said;
+      const { who } = payload;
       const isEffective = members.get(who)?.[0] === entry.seq;
       return isEffective ? foldAdmission(state, entry, who) : { state, change: null };
     }
     case 'learner':
-      return foldLearner(state, said);
+      return foldLearner(state, payload);
     case 'member-picture':
     case 'invite':
     case 'revocation':
@@ -209,7 +214,7 @@ function foldMessage(
     case 'void':
       return { state, change: null };
     default:
-      return assertNever(said, 'record');
+      return assertNever(payload, 'record');
   }
 }
 
@@ -217,15 +222,15 @@ function foldMessage(
 function foldExclusion(
   state: BatchState,
   entry: Entry,
-  said: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
-  decided: Decisions,
+  payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
+  decisions: Decisions,
 ): Step {
-  const who = personAt(decided, said.who, entry.seq);
+  const who = personAt(decisions, payload.who, entry.seq);
   const isShown =
-    said.kind === 'removal'
-      ? decided.removals.includes(entry.id)
-      : decided.devices.get(said.who)?.until === entry.seq && who !== entry.author;
-  return isShown ? withRow(state, entry, { ...said, who }) : { state, change: null };
+    payload.kind === 'removal'
+      ? decisions.removals.includes(entry.id)
+      : decisions.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
+  return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
 }
 
 /**
@@ -243,13 +248,13 @@ function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
 function foldSetting(
   state: BatchState,
   entry: Entry,
-  said: Extract<Payload, { readonly kind: 'group-name' | 'mailbox' }>,
+  payload: Extract<Payload, { readonly kind: 'group-name' | 'mailbox' }>,
 ): Step {
-  if (said.kind === 'group-name') {
-    if (said.name === state.groupName) return { state, change: null };
-    return withRow({ ...state, groupName: said.name }, entry, said);
+  if (payload.kind === 'group-name') {
+    if (payload.name === state.groupName) return { state, change: null };
+    return withRow({ ...state, groupName: payload.name }, entry, payload);
   }
-  const isOn = said.relays.length > 0;
+  const isOn = payload.relays.length > 0;
   if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
   return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
 }
@@ -257,16 +262,16 @@ function foldSetting(
 function foldInfo(
   state: BatchState,
   entry: Entry,
-  said: Extract<Payload, { readonly kind: 'group-info' }>,
+  payload: Extract<Payload, { readonly kind: 'group-info' }>,
   members: Decisions['members'],
 ): Step {
-  const { asAdmin, change } = said;
+  const { asAdmin, change } = payload;
   const [from, until] = members.get(entry.author) ?? [Infinity, 0];
   const isMember = from <= entry.seq && entry.seq < until;
   if (!isMember || !isPermitted(change, asAdmin, state.isInfoRestricted === true))
     return { state, change: null };
   const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;
-  return withRow(after, entry, said);
+  return withRow(after, entry, payload);
 }
 
 /** A learner is in no voter set, so its first name comes from the record that follows its admission. */
@@ -283,17 +288,19 @@ function foldLearner(
 function foldName(
   state: BatchState,
   entry: Entry,
-  said: Extract<Payload, { readonly kind: 'member-name' }>,
+  payload: Extract<Payload, { readonly kind: 'member-name' }>,
 ): Step {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const was = known.name;
-  state.people[author] = { ...known, name: said.name, hasSaid: true };
-  return said.name === was ? { state, change: null } : withRow(state, entry, { ...said, was });
+  state.people[author] = { ...known, name: payload.name, hasSaid: true };
+  return payload.name === was
+    ? { state, change: null }
+    : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step {
-  const entry = withPersonAsAuthor(signed, decided);
+function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): Step {
+  const entry = withPersonAsAuthor(signed, decisions);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -315,7 +322,7 @@ function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
   const unannounced = joined.filter(
-    (key) => personAt(decided, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
+    (key) => personAt(decisions, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
   if (unannounced.length === 0) return { state: { ...state, end }, change: null };
   return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });

@@ -28,11 +28,11 @@ export function describeCount({ look }: List, option: ListOption): string {
   return look === 'poll' ? t.lists.votes(people) : t.lists.people(people);
 }
 
-/** A list's result as text, one line per option. `called` returns a person's display name. */
-export function resultLines(list: List, called: (who: PersonKey) => string): readonly string[] {
+/** A list's result as text, one line per option. `nameOf` returns a person's display name. */
+export function resultLines(list: List, nameOf: (who: PersonKey) => string): readonly string[] {
   const lines = list.options.map((option) => {
     const count = describeCount(list, option);
-    const [seated, line] = [seatedIn(option).map(called), waitingListOf(option).map(called)];
+    const [seated, line] = [seatedIn(option).map(nameOf), waitingListOf(option).map(nameOf)];
     return [
       `${option.number}. ${option.label === '' ? count : `${sanitizeLine(option.label)} (${count})`}`,
       seated.length === 0 ? '' : `: ${seated.join(', ')}`,
@@ -45,9 +45,9 @@ export function resultLines(list: List, called: (who: PersonKey) => string): rea
 /** A message's text; for a list, followed by its result. */
 export function textWithResult(
   { list, text }: Pick<Text, 'list' | 'text'>,
-  called: (who: PersonKey) => string,
+  nameOf: (who: PersonKey) => string,
 ): string {
-  return list === undefined ? text : [text, ...resultLines(list, called)].join('\n');
+  return list === undefined ? text : [text, ...resultLines(list, nameOf)].join('\n');
 }
 
 /** How much of a list's question a notification quotes, UTF-16 units. */
@@ -61,12 +61,12 @@ export function describeListNotification(turn: ListNotification, question: strin
 }
 
 /**
- * The text of a row, or a description of its event: “Ann joined”. `called` returns a person's display name, and `shown`
+ * The text of a row, or a description of its event: “Ann joined”. `nameOf` returns a person's display name, and `shown`
  * adapts a name from the row to the output format.
  */
 export function rowAsText(
   row: Row,
-  called: (who: PersonKey) => string,
+  nameOf: (who: PersonKey) => string,
   shown: (name: string) => string = (name) => name,
 ): string {
   switch (row.kind) {
@@ -76,25 +76,25 @@ export function rowAsText(
     case 'unknown':
       return t.rows[row.kind];
     case 'hidden':
-      return t.rows.hidden(called(row.by));
+      return t.rows.hidden(nameOf(row.by));
     case 'founded':
-      return t.rows.founded(called(row.author));
+      return t.rows.founded(nameOf(row.author));
     case 'joined':
-      return t.rows.joined(row.people.map(called));
+      return t.rows.joined(row.people.map(nameOf));
     case 'removal':
-      return t.rows.removed(called(row.author), called(row.who));
+      return t.rows.removed(nameOf(row.author), nameOf(row.who));
     case 'retirement':
-      return t.rows.retired(called(row.author), called(row.who));
+      return t.rows.retired(nameOf(row.author), nameOf(row.who));
     case 'departure':
-      return t.rows.departed(called(row.author));
+      return t.rows.departed(nameOf(row.author));
     case 'went-on':
-      return t.rows.wentOn(called(row.author));
+      return t.rows.wentOn(nameOf(row.author));
     case 'mailbox':
-      return t.mailbox.row[row.isOn ? 'on' : 'off'](called(row.author));
+      return t.mailbox.row[row.isOn ? 'on' : 'off'](nameOf(row.author));
     case 'group-info':
-      return describeInfoChange(row.change, called(row.author));
+      return describeInfoChange(row.change, nameOf(row.author));
     case 'group-name':
-      return t.rows.groupName(called(row.author), shown(row.name));
+      return t.rows.groupName(nameOf(row.author), shown(row.name));
     case 'member-name':
       return t.rows.memberName(shown(row.was) || t.words.somebody, shown(row.name));
   }

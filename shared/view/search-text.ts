@@ -82,9 +82,9 @@ const TYPED_MAX = 300;
 
 /** The searchable text of a message: its text without spoilers, option labels, file name and link preview title. */
 export function searchableTextOf(
-  said: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
+  content: Pick<Text, 'file' | 'list' | 'text'> & { readonly linkPreview?: LinkPreview },
 ): string {
-  const { file, linkPreview, list, text } = said;
+  const { file, linkPreview, list, text } = content;
   const labels = list?.options.map(({ label }) => label) ?? [];
   const names = [file?.name ?? '', linkPreview?.title ?? ''];
   return [concealSpoilers(text), ...labels, ...names].filter((words) => words !== '').join('\n');

@@ -102,7 +102,7 @@ function fakePeer(shown: JsonInterface): Peer {
   };
   const peer = {
     messages: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
-    decidedFrom: () => NOTHING_DECIDED,
+    decisionsFrom: () => NOTHING_DECIDED,
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>

@@ -217,7 +217,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     showProgress,
     inspectors,
     startDrag: () => undefined,
-    takeUpdate: () => undefined,
+    installUpdate: () => undefined,
     hasTray: () => Promise.resolve(false),
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
@@ -337,7 +337,7 @@ const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,
     greetings: { stored: async () => {} },
-    decidedFrom: () => NOTHING_DECIDED,
+    decisionsFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,
     status: () => status,

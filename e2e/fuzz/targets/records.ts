@@ -63,8 +63,8 @@ import {
   recordId,
   REDUCED_PICTURE,
   REFERRING_TEXT,
-  STEP_BYTES,
-  STEPS_MAX,
+  SIBLING_HASH_BYTES,
+  MERKLE_DEPTH_MAX,
   TEXT,
   TOPIC,
 } from '../../../shared/record/record.ts';
@@ -101,8 +101,8 @@ const bare = { address: 'https://a.example', title: 'A', site: '', picture: NOTH
 
 /** A record with a path of this many steps. */
 function record(type: number, content: Uint8Array, steps = 0): Uint8Array {
-  const path = new Uint8Array(steps * STEP_BYTES).fill(3);
-  const proof = { place: 0, path, signature: new Uint8Array(64).fill(1) };
+  const path = new Uint8Array(steps * SIBLING_HASH_BYTES).fill(3);
+  const proof = { leafIndex: 0, path, signature: new Uint8Array(64).fill(1) };
   return encodeRecord({ type, salt: new Uint8Array(16).fill(2), content }, proof);
 }
 
@@ -129,7 +129,7 @@ export function records(): FuzzTarget {
     record(TEXT, NOTHING),
     record(DELETION, deletionOf(idOf(3))),
     record(GROUP_NAME, Buffer.from('Lake weekend')),
-    record(MEMBER_NAME, Buffer.from('Ada'), STEPS_MAX),
+    record(MEMBER_NAME, Buffer.from('Ada'), MERKLE_DEPTH_MAX),
     record(REFERRING_TEXT, encodeText({ re: idOf(4), text: 'Yes, @Łucja and @all', mentions })),
     record(FILE, encodeFile({ re: idOf(4), text: 'Look, @Łucja and @all', mentions, file: photo })),
     record(EDIT, encodeEdit({ message: idOf(4), text: 'No, @Łucja and @all', mentions })),

@@ -57,7 +57,7 @@ const credentials: Credentials = {
   kind: 'member',
   roots: testGroup.roots,
   seq: 4,
-  way: [admission],
+  inviteChain: [admission],
 };
 const shown = credentialsFrame(credentials);
 const others: readonly Credentials[] = [
@@ -83,11 +83,11 @@ function helloOf(publicKey: string): Hello {
 /** One presence message of each kind. */
 const presences = (
   [
-    { kind: 'writing', isWriting: true },
+    { kind: 'typing', isTyping: true },
     { kind: 'has-read', seq: 7 },
     { kind: 'clock', at: 1.7e12 },
-    { kind: 'looks', isLooking: true },
-    { kind: 'shows', at: 8, facts: '[{"kind":"nothing"}]' },
+    { kind: 'trace-subscribe', isSubscribed: true },
+    { kind: 'trace-events', at: 8, facts: '[{"kind":"nothing"}]' },
   ] as const
 ).map((presence) => encodePresence(presence));
 
@@ -166,7 +166,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
     read: () => 0,
     write: (_bytes, _encoding, done) => done(),
   });
-  let isProven = false;
+  let isSigned = false;
   const told: unknown[] = [];
   const endings: ConnectionEnd[] = [];
   const passing = new Relay({
@@ -186,7 +186,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
       credentials: () => credentials,
       greeted: () => null,
       proven: ({ hello: theirs }) => {
-        isProven = true;
+        isSigned = true;
         const said = theirs === null ? helloBytes : helloFrame(theirs);
         assertInvariant(
           Buffer.compare(said, helloBytes) === 0,
@@ -196,22 +196,22 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
         connection.welcome();
       },
       welcomed: () => connection.open(),
-      bytes: () => assertInvariant(isProven, 'bytes count before the proof'),
+      bytes: () => assertInvariant(isSigned, 'bytes count before the proof'),
       message: (_connection, message) => {
         told.push(message);
-        assertInvariant(isProven, 'a message counts before the proof');
+        assertInvariant(isSigned, 'a message counts before the proof');
       },
       feature: (_connection, _feature, content) => {
-        assertInvariant(isProven, 'a frame of a feature counts before the proof');
+        assertInvariant(isSigned, 'a frame of a feature counts before the proof');
         return content.length > 0;
       },
       presence: (_connection, presence) => {
         told.push(presence);
-        assertInvariant(isProven, 'a presence counts before the proof');
+        assertInvariant(isSigned, 'a presence counts before the proof');
       },
       pass: (_connection, payload) => {
         told.push(Buffer.from(payload));
-        assertInvariant(isProven, 'a part of a stream counts before the proof');
+        assertInvariant(isSigned, 'a part of a stream counts before the proof');
         return passing.receive(2, payload);
       },
       read: () => 0,

@@ -35,9 +35,9 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
   return {
     saveFile: async ({ group, message }) => {
       const commands = manager.get(group)?.commands ?? null;
-      if (commands === null) return REQUESTS.saveFile.unanswered(t.errors.notOpen);
+      if (commands === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
       const file = commands.files.whole(message);
-      if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);
+      if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
       const path = await askWhereFile(await nameOf(commands, message));
       if (path === null) return ok(null);
       const written = await saveFile(path, streamChunks(file));
@@ -49,7 +49,7 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
       const copy = await temporaryCopy(manager, args, canBeOpened);
       if (!copy.ok) return copy;
       const problem = await openPath(copy.value);
-      return problem === '' ? ok(null) : REQUESTS.openFile.unanswered(t.files.notOpened(problem));
+      return problem === '' ? ok(null) : REQUESTS.openFile.fallback(t.files.notOpened(problem));
     },
     dragFile: async (args) => {
       const copy = await temporaryCopy(manager, args, () => true);

@@ -59,11 +59,11 @@ export class InspectorWindows {
       () => ({
         view: { kind: 'inspector', title: open.card().name, recording: null },
         watched: [id],
-        reorderDelayMs: () => (open.sharing.isShared ? MEMBERS_APART_MS : 0),
-        begin: (listener) => open.sharing.watch(listener),
-        pause: () => open.sharing.watch(null),
+        reorderDelayMs: () => (open.traceSharing.isShared ? MEMBERS_APART_MS : 0),
+        begin: (listener) => open.traceSharing.watch(listener),
+        pause: () => open.traceSharing.watch(null),
         act: () => undefined,
-        end: async () => open.sharing.watch(null),
+        end: async () => open.traceSharing.watch(null),
       }),
       message,
     );

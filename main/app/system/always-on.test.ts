@@ -22,11 +22,11 @@ test('sleep is blocked while the setting is on and the computer is on mains powe
     isWanted: () => isWanted,
     isOnBattery: () => isOnBattery,
   });
-  wakefulness.renew();
+  wakefulness.applySettings();
   expect(blocks.size).toBe(0);
   isWanted = true;
-  wakefulness.renew();
-  wakefulness.renew();
+  wakefulness.applySettings();
+  wakefulness.applySettings();
   expect(blocks.size).toBe(1);
   isOnBattery = true;
   vi.advanceTimersByTime(60_000);
@@ -35,7 +35,7 @@ test('sleep is blocked while the setting is on and the computer is on mains powe
   vi.advanceTimersByTime(60_000);
   expect(blocks.size).toBe(1);
   isWanted = false;
-  wakefulness.renew();
+  wakefulness.applySettings();
   expect([blocks.size, vi.getTimerCount()]).toEqual([0, 0]);
 });
 

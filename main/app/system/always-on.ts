@@ -42,11 +42,11 @@ export class SleepBlocker {
   }
 
   /** Applies the current setting and power source. */
-  renew(): void {
+  applySettings(): void {
     const { blocker, isOnBattery, isWanted } = this.#options;
     const isOn = isWanted();
     if (isOn) {
-      this.#timer ??= setInterval(() => this.renew(), askMs);
+      this.#timer ??= setInterval(() => this.applySettings(), askMs);
     } else if (this.#timer !== null) {
       clearInterval(this.#timer);
       this.#timer = null;

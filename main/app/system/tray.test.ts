@@ -32,7 +32,7 @@ test.each([
   async (platform, files, times) => {
     const open = vi.fn<() => void>();
     const quit = (): void => undefined;
-    await new TrayIcon({ pictures, isWanted: () => true, open, quit }, platform).renew();
+    await new TrayIcon({ pictures, isWanted: () => true, open, quit }, platform).applySettings();
     const tray = made.at(-1);
     expect(tray?.icon).toBe(join(pictures, files[0]));
     for (const file of files) expect(existsSync(join(pictures, file))).toBe(true);

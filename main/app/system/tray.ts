@@ -39,7 +39,7 @@ export class TrayIcon {
   }
 
   /** Shows or removes the icon according to the settings. True if it is visible now. */
-  async renew(): Promise<boolean> {
+  async applySettings(): Promise<boolean> {
     if (!this.#options.isWanted()) {
       this.#tray?.destroy();
       this.#tray = null;
@@ -52,10 +52,10 @@ export class TrayIcon {
     return true;
   }
 
-  /** Retries `renew`, for a start at login, when the desktop's tray may not be up yet. */
+  /** Retries `applySettings`, for a start at login, when the desktop's tray may not be up yet. */
   async untilShown(): Promise<boolean> {
     for (let tries = 0; tries < retries && this.#options.isWanted(); tries += 1) {
-      if (await this.renew()) return true;
+      if (await this.applySettings()) return true;
       await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
     return false;

@@ -21,11 +21,11 @@ export class UpdaterRequests extends ElectronHttpExecutor {
     { headers = {}, ...options }: Question,
     callback: (response: IncomingMessage) => void,
   ): never {
-    const { 'x-user-staging-id': _, ...said } = headers;
+    const { 'x-user-staging-id': _, ...otherHeaders } = headers;
     // Tests serve their releases on loopback.
     const isLocal = options.protocol === 'http:' && options.hostname === '127.0.0.1';
     const asked: ClientRequest = (isLocal ? requestLocal : request)(
-      { ...options, headers: said },
+      { ...options, headers: otherHeaders },
       (response) => {
         const target = redirectOf(response, options);
         if (target === null) callback(response);

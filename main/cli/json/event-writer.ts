@@ -117,7 +117,7 @@ async function* historyLine(
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield (bytes) => bytes.ascii('{"event":"history","entries":[');
   const filings: Filings = {};
-  const decided = peer.decidedFrom(last);
+  const decided = peer.decisionsFrom(last);
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));

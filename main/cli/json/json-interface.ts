@@ -40,7 +40,7 @@ export class JsonInterface implements HeadlessInterface {
 
   showFinal(entries: readonly Entry[]): void {
     const peer = this.#session.peer();
-    const decided = peer?.decidedFrom(entries[0]?.seq ?? 1) ?? NOTHING_DECIDED;
+    const decided = peer?.decisionsFrom(entries[0]?.seq ?? 1) ?? NOTHING_DECIDED;
     this.#events.final(entries, this.#verifies ? peer : null, decided);
   }
 

@@ -62,13 +62,14 @@ export class EntryFormatter {
 
   #lineOfFinal(entry: Entry, peer: Peer): string {
     const { author, id, seq } = entry;
-    const said = verifiedPayloadOf(entry, peer.history.isSigned);
-    if (said.kind === 'mailbox-key' && said.keys !== null) this.#names.introduce(said.keys.member);
-    const hider = said.kind === 'text' ? peer.history.hiderOf(id) : null;
+    const payload = verifiedPayloadOf(entry, peer.history.isSigned);
+    if (payload.kind === 'mailbox-key' && payload.keys !== null)
+      this.#names.introduce(payload.keys.member);
+    const hider = payload.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
-    const isVoid = needsAdmin(entry.body) && !peer.decidedFrom(seq).byAdmins.has(seq);
-    return this.messageLine({ author, said: isVoid ? { kind: 'void' } : said });
+    const isVoid = needsAdmin(entry.body) && !peer.decisionsFrom(seq).byAdmins.has(seq);
+    return this.messageLine({ author, said: isVoid ? { kind: 'void' } : payload });
   }
 
   #noteNumber(message: MessageId, seq: Seq): void {
@@ -91,72 +92,76 @@ export class EntryFormatter {
   }
 
   /** The text that follows the author's name. */
-  #payloadText(said: Payload): string {
-    switch (said.kind) {
+  #payloadText(payload: Payload): string {
+    switch (payload.kind) {
       case 'text': {
-        const answers = said.re === undefined ? '' : ` (to ${this.#numberOf(said.re)})`;
-        const head = `${answers}${said.isUnsigned ? ' (not signed)' : ''}:`;
-        if (said.file === undefined) return `${head} ${printable(said.text)}`;
-        const { name, size } = said.file;
+        const answers = payload.re === undefined ? '' : ` (to ${this.#numberOf(payload.re)})`;
+        const head = `${answers}${payload.isUnsigned ? ' (not signed)' : ''}:`;
+        if (payload.file === undefined) return `${head} ${printable(payload.text)}`;
+        const { name, size } = payload.file;
         const file = `${head} [${printable(name)}, ${english.files.size(size)}]`;
-        return said.text === '' ? file : `${file} ${printable(said.text)}`;
+        return payload.text === '' ? file : `${file} ${printable(payload.text)}`;
       }
       case 'edit':
-        return ` edited ${this.#numberOf(said.message)}: ${printable(said.text)}`;
+        return ` edited ${this.#numberOf(payload.message)}: ${printable(payload.text)}`;
       case 'reaction': {
-        const about = this.#numberOf(said.message);
-        return said.isOn ? ` ${said.emoji} to ${about}` : ` took back ${said.emoji} from ${about}`;
+        const about = this.#numberOf(payload.message);
+        return payload.isOn
+          ? ` ${payload.emoji} to ${about}`
+          : ` took back ${payload.emoji} from ${about}`;
       }
       case 'link-preview': {
-        const { message, preview } = said;
+        const { message, preview } = payload;
         return ` added a preview to ${this.#numberOf(message)}: ${printable(preview.title)}`;
       }
       case 'reduced-picture':
-        return ` added a smaller copy of the picture in ${this.#numberOf(said.message)}`;
+        return ` added a smaller copy of the picture in ${this.#numberOf(payload.message)}`;
       case 'deletion':
-        return ` deleted ${this.#numberOf(said.message)}`;
+        return ` deleted ${this.#numberOf(payload.message)}`;
       case 'group-info':
-        return describeInfoRecord(said.change, (id) => this.#numberOf(id));
+        return describeInfoRecord(payload.change, (id) => this.#numberOf(id));
       case 'hiding':
-        return ` ${said.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(said.message)}`;
+        return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(payload.message)}`;
       case 'pick':
       case 'option':
       case 'closing':
       case 'filing':
       case 'move':
       case 'topic':
-        return describeListOrTopicRecord(said, {
+        return describeListOrTopicRecord(payload, {
           numberOf: (id) => this.#numberOf(id),
           topicName: (id) => this.#topicName(id),
         });
       default:
-        return plainRecordText(said);
+        return plainRecordText(payload);
     }
   }
 }
 
 /** The text of a record that refers to no message and no topic. */
 function plainRecordText(
-  said: Exclude<
+  payload: Exclude<
     Payload,
     { kind: 'text' | 'filing' | 'topic' | 'group-info' } | { message: MessageId }
   >,
 ): string {
-  switch (said.kind) {
+  switch (payload.kind) {
     case 'erased':
       return ': (deleted)';
     case 'group-name':
-      return ` named the group ${printable(said.name)}`;
+      return ` named the group ${printable(payload.name)}`;
     case 'member-name':
-      return ` took the name ${printable(said.name)}`;
+      return ` took the name ${printable(payload.name)}`;
     case 'member-picture':
-      return said.picture === null ? ' removed their picture' : ' has a new picture';
+      return payload.picture === null ? ' removed their picture' : ' has a new picture';
     case 'departure':
       return ' has left the group for good';
     case 'invite':
-      return said.device === undefined ? ' made an invite' : ' made an invite for another device';
+      return payload.device === undefined
+        ? ' made an invite'
+        : ' made an invite for another device';
     case 'admission':
-      return said.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
+      return payload.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
     case 'revocation':
       return ' took back an invite';
     case 'removal':
@@ -166,15 +171,17 @@ function plainRecordText(
     case 'appointment':
       return ' changed who is an admin';
     case 'mailbox':
-      return said.relays.length === 0
+      return payload.relays.length === 0
         ? ' switched the mailbox off'
         : ' chose relays for the mailbox';
     case 'mailbox-key':
-      return said.keys === null ? ' stays out of the mailbox' : ' published keys for the mailbox';
+      return payload.keys === null
+        ? ' stays out of the mailbox'
+        : ' published keys for the mailbox';
     case 'learner':
-      return said.isLearner ? ' recorded a browser as a member' : ' is no browser';
+      return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
     case 'browsers':
-      return said.isAllowed ? ' allowed browsers' : ' forbade browsers';
+      return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
     case 'checkpoint':
       return ' vouched for a new voter';
     case 'features':
@@ -184,6 +191,6 @@ function plainRecordText(
     case 'void':
       return ' sent something that has no effect here';
     default:
-      return assertNever(said, 'record');
+      return assertNever(payload, 'record');
   }
 }

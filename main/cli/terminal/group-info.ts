@@ -41,8 +41,9 @@ async function listPins(peer: Peer): Promise<Lines> {
   const lines = pins.map(async ({ by, message }) => {
     const found = await peer.history.find(message);
     const number = found !== null && 'seq' in found ? `#${String(found.seq)} ` : '';
-    const said = found && payloadOf(found.body);
-    const first = said?.kind === 'text' ? said.text || (said.file?.name ?? '') : '(not here yet)';
+    const payload = found && payloadOf(found.body);
+    const first =
+      payload?.kind === 'text' ? payload.text || (payload.file?.name ?? '') : '(not here yet)';
     const text = (await lastEditOf(peer, message)) ?? first;
     return `-- ${number}pinned by ${called(by)}: ${printable(text)}`;
   });
@@ -61,9 +62,9 @@ async function lastEditOf({ history }: Peer, message: MessageId): Promise<string
   let text: string | null = null;
   for await (const entries of history.all({ editsBy: author }, Infinity)) {
     for (const entry of entries) {
-      const said = payloadOf(entry.body);
-      if (said.kind === 'edit' && said.message === message && history.isSigned(entry))
-        ({ text } = said);
+      const payload = payloadOf(entry.body);
+      if (payload.kind === 'edit' && payload.message === message && history.isSigned(entry))
+        ({ text } = payload);
     }
   }
   for (const { author: by, said } of history.pending())

@@ -11,7 +11,7 @@ import type { Payload } from '../../../shared/record/payload.ts';
 import { findTopicByName } from '../../../shared/record/topics.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
-import { badCommand } from '../../peer/node/commands/outbox.ts';
+import { badCommandAsync } from '../../peer/node/commands/outbox.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, parseTarget, report, usageError } from './command.ts';
@@ -64,7 +64,7 @@ export class TerminalListsAndTopics {
       ? argument.split('|').map((part) => part.trim())
       : [argument, ''];
     if (labels.length === 0)
-      return badCommand(`/${look} takes a question and options, with a | before each`);
+      return badCommandAsync(`/${look} takes a question and options, with a | before each`);
     const options = labels.map((typed) => optionIn(typed, seats));
     return messages.sendList({ text, look, isSingle, options, topic: this.#topic });
   }
@@ -129,26 +129,26 @@ interface Known {
 
 /** Describes a record. The terminal prints this after the author's name. */
 export function describeListOrTopicRecord(
-  said: Extract<
+  payload: Extract<
     Payload,
     { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }
   >,
   { numberOf, topicName }: Known,
 ): string {
-  switch (said.kind) {
+  switch (payload.kind) {
     case 'pick':
-      return ` ${said.isOn ? 'picked' : 'gave back'} option ${said.option} of ${numberOf(said.message)}`;
+      return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${numberOf(payload.message)}`;
     case 'option':
-      return ` added option ${said.option} to ${numberOf(said.message)}: ${printable(said.label)}`;
+      return ` added option ${payload.option} to ${numberOf(payload.message)}: ${printable(payload.label)}`;
     case 'closing':
-      return ` closed ${numberOf(said.message)}`;
+      return ` closed ${numberOf(payload.message)}`;
     case 'filing':
-      return ` writes in ${topicName(said.topic)}`;
+      return ` writes in ${topicName(payload.topic)}`;
     case 'move':
-      return ` moved ${numberOf(said.message)} ${said.topic === null ? 'out of its topic' : `to ${topicName(said.topic)}`}`;
+      return ` moved ${numberOf(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${topicName(payload.topic)}`}`;
     case 'topic':
-      if ('name' in said)
-        return ` ${said.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(said.name)}`;
-      return ` ${said.verb === 'close' ? 'closed' : 'reopened'} the topic ${topicName(said.topic)}`;
+      if ('name' in payload)
+        return ` ${payload.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(payload.name)}`;
+      return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${topicName(payload.topic)}`;
   }
 }

@@ -106,7 +106,7 @@ beforeEach(() => {
   log = stored;
   const peer = {
     status: () => status,
-    decidedFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
+    decisionsFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
     messages: {
       send: (text: string) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),

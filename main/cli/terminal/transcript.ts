@@ -91,10 +91,10 @@ export class TerminalTranscript {
 
   /** Prints the options of a new list, unless it is hidden. */
   #printOptions(entry: Entry, peer: Peer): void {
-    const said =
+    const payload =
       isList(entry) && peer.history.hiderOf(entry.id) === null ? payloadOf(entry.body) : null;
-    if (said?.kind === 'text' && said.list)
-      this.#lists.linesOf(said.list).forEach((line) => this.#print(line));
+    if (payload?.kind === 'text' && payload.list)
+      this.#lists.linesOf(payload.list).forEach((line) => this.#print(line));
   }
 
   #printEntry(entry: Entry, peer: Peer, filings: Filings): void {

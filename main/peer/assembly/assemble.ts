@@ -189,7 +189,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isOver: () => lifecycle.isOver,
     isSigned: group.isSigned,
     isLearner: (key) => members.isLearner(key),
-    isTrusted: (key) => core.replica?.isNewcomer(key) === false,
+    isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => {
       status.invalidate();
       if (core.replica !== null) core.schedule();

@@ -37,7 +37,7 @@ export interface CommitDispatcherDeps {
   readonly lifecycle: Lifecycle;
   readonly lists: ListCommands;
   readonly members: Members;
-  readonly notes: Pick<Notes, 'hear'>;
+  readonly notes: Pick<Notes, 'apply'>;
   readonly outbox: Outbox;
   readonly recentSource: Pick<RecentSource, 'applyCommitted'>;
   readonly shutdown: Pick<Shutdown, 'left'>;
@@ -117,7 +117,7 @@ export class CommitDispatcher {
     if (hasInfoChanged) status.invalidate();
     files.note(message);
     deviceDeletions.apply(message);
-    notes.hear(message, entry?.seq ?? null);
+    notes.apply(message, entry?.seq ?? null);
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
@@ -133,7 +133,7 @@ export class CommitDispatcher {
     for await (const edits of history.all({ editsBy: group.self }, commitIndex)) {
       for (const edit of edits) additions.track(edit);
     }
-    for (const kind of ['acts', 'voters'] as const) {
+    for (const kind of ['control-records', 'voters'] as const) {
       for await (const entries of history.all(kind, commitIndex)) {
         for (const entry of entries) this.#applyCommitted(entry, 'replay');
       }

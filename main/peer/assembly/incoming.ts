@@ -87,9 +87,9 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   if (isOverloading(network, from, message)) return;
   // The replica knows nothing of invites. A joining peer repeats its JOIN, so it gets its vote once its admission is committed.
   if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
-  const isNewcomer = group.isNewcomer(key);
-  if (isNewcomer && core.replica?.acceptsFrom(from, message) === false) return;
-  const verified = isNewcomer ? group.signatures?.withoutForgeries(message, key) : message;
+  const wasNeverVoter = group.wasNeverVoter(key);
+  if (wasNeverVoter && core.replica?.acceptsFrom(from, message) === false) return;
+  const verified = wasNeverVoter ? group.signatures?.withoutForgeries(message, key) : message;
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => core.replica?.pendingMessage(id);
   if (group.signatures?.areIntact(verified, pending) === false) {
@@ -98,8 +98,9 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     return;
   }
   access.applyRemovals(messagesIn(verified));
-  if (verified.kind === 'heartbeat' && !isNewcomer) members.noteReachable(from, verified.hears);
-  if ('commitIndex' in verified && !isNewcomer) deps.recent.noteCommit(from, verified.commitIndex);
+  if (verified.kind === 'heartbeat' && !wasNeverVoter) members.noteReachable(from, verified.hears);
+  if ('commitIndex' in verified && !wasNeverVoter)
+    deps.recent.noteCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });
 }
 

@@ -59,8 +59,8 @@ export async function openPeer(
     });
   let store = await openStore();
   if (!store.ok) return store;
-  if (options.goOn !== undefined) {
-    const forked = await forkGroup(store.value, options.goOn);
+  if (options.fork !== undefined) {
+    const forked = await forkGroup(store.value, options.fork);
     if (!forked.ok) onEvent({ kind: 'error', error: forkRefused(forked.error) });
     await store.value.close();
     store = await openStore();
@@ -135,11 +135,11 @@ export class Peer {
     return this.#components.diagnostics.test();
   }
 
-  /** Traces the replica's inputs and outputs to `witness`; null stops that. */
-  watch(witness: PeerTraceListener | null): void {
+  /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
+  watch(onTrace: PeerTraceListener | null): void {
     const { core, network, status } = this.#components;
     const namesOf = status.extend.bind(status);
-    core.watch(witness && new Tracer({ self: () => network.member, namesOf, witness }));
+    core.watch(onTrace && new Tracer({ self: () => network.member, namesOf, onTrace }));
   }
 
   /** Own messages that are not durable yet. Callers should apply backpressure when there are many. */
@@ -148,7 +148,7 @@ export class Peer {
   }
 
   /** The roster's verdicts on the committed records from `seq` on. */
-  decidedFrom(seq: Seq): Decisions {
+  decisionsFrom(seq: Seq): Decisions {
     return this.#components.group.roster?.decisionsFrom(seq) ?? NOTHING_DECIDED;
   }
 

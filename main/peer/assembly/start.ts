@@ -202,7 +202,7 @@ export class Startup {
         isLearner: this.#deps.options.learner === true,
         awaitsMail: this.#awaitsMail,
         orderBacklog: (messages) => this.#orderBacklog(messages),
-        durable: { ...durable, listsFrom: group.roots.branch?.from ?? 1 },
+        durable: { ...durable, listsFrom: group.roots.fork?.from ?? 1 },
       }),
     );
     this.#deps.greetings.submit(durable.lastOwn !== null);

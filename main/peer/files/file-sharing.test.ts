@@ -36,7 +36,7 @@ beforeEach(() => {
 afterEach(() => rmSync(data, { recursive: true }));
 
 function says(n: number, author: number, type: number, content: Uint8Array): Message {
-  const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
+  const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
   const body = encodeRecord({ type, salt: new Uint8Array(16), content }, proof);
   return { ...messageOf(n, author), sentAt: Date.now(), body };
 }
@@ -196,7 +196,7 @@ test('an audio file is unplayed until this user plays it, also after a restart',
   await files.load([]);
   for (const message of said) files.note(message);
   expect([isHeard(files, 1), isHeard(files, 2)]).toEqual([false, true]);
-  files.hear(idOf(1));
+  files.markPlayed(idOf(1));
   expect(isHeard(files, 1)).toBe(true);
   await files.close();
 

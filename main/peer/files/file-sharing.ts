@@ -450,7 +450,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Marks a message's audio file as played. */
-  hear(message: MessageId): void {
+  markPlayed(message: MessageId): void {
     const digest = this.#index.digestOf(message);
     if (digest === undefined || this.#stateOf(digest).isHeard) return;
     this.#components?.markers.change([], digest + PLAYED);

@@ -27,7 +27,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../../../shared/record/record.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
-import { NOT_READY, type Outbox, badCommand, refusedCommand } from '../node/commands/outbox.ts';
+import { NOT_READY, type Outbox, badCommandAsync, badCommand } from '../node/commands/outbox.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
@@ -73,19 +73,19 @@ export class InfoCommands {
       if (!isOn)
         return isPinned
           ? this.#change({ verb: 'unpin', message }, ref)
-          : badCommand('that message is not pinned');
-      if (isPinned) return badCommand('that message is pinned already');
+          : badCommandAsync('that message is not pinned');
+      if (isPinned) return badCommandAsync('that message is pinned already');
       if (info.pins.length >= PINS_MAX)
-        return badCommand({
+        return badCommandAsync({
           message: `a group has at most ${PINS_MAX} pins`,
           reason: 'too-many-pins',
         });
       const found = await history.find(message);
-      if (found === null) return badCommand('this peer has no message with that id');
+      if (found === null) return badCommandAsync('this peer has no message with that id');
       const [{ kind }, author] = [payloadOf(found.body), this.#deps.group.personOf(found.author)];
       if (kind === 'erased' || info.isGone(message, author))
-        return badCommand('that message is deleted or hidden');
-      if (kind !== 'text') return badCommand('only a text, a file or a list can be pinned');
+        return badCommandAsync('that message is deleted or hidden');
+      if (kind !== 'text') return badCommandAsync('only a text, a file or a list can be pinned');
       return this.#change({ verb: 'pin', message, author }, ref);
     });
   }
@@ -95,7 +95,7 @@ export class InfoCommands {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
     if (problem === null) return this.#inTurn(() => this.#change({ verb: 'describe', text }, ref));
-    return badCommand(
+    return badCommandAsync(
       problem === 'too-long'
         ? {
             message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
@@ -107,7 +107,7 @@ export class InfoCommands {
 
   /** Leaves the group info to admins, or to every member again; for admins. */
   restrictInfo({ isOn }: { readonly isOn: boolean }, ref?: unknown): Promise<SendOutcome> {
-    if (!this.#deps.group.isAdmin) return badCommand('only admins can say who may pin');
+    if (!this.#deps.group.isAdmin) return badCommandAsync('only admins can say who may pin');
     return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, ref));
   }
 
@@ -130,7 +130,7 @@ export class InfoCommands {
 
   async #store(original: Uint8Array): Promise<Result<PictureFile, PeerError>> {
     const bytes = stripPicture(original);
-    if (bytes === null || pictureTypeOf(bytes) === null) return refusedCommand(BAD_PICTURE);
+    if (bytes === null || pictureTypeOf(bytes) === null) return badCommand(BAD_PICTURE);
     try {
       const intake = await this.#deps.files.take();
       if (intake === null) return err(NOT_READY);
@@ -140,20 +140,20 @@ export class InfoCommands {
       });
       return ok({ size: bytes.length, digest: await intake.end() });
     } catch (error) {
-      return refusedCommand(`this computer’s disk takes no copy of the picture: ${String(error)}`);
+      return badCommand(`this computer’s disk takes no copy of the picture: ${String(error)}`);
     }
   }
 
   #change(change: InfoChange, ref: unknown): Promise<SendOutcome> {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
-    if (needsAdmin && !group.isAdmin) return badCommand(ADMINS_ONLY);
+    if (needsAdmin && !group.isAdmin) return badCommandAsync(ADMINS_ONLY);
     return this.#send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, encodeInfoChange(change), ref);
   }
 
   #send(type: number, content: Uint8Array, ref: unknown): Promise<SendOutcome> {
     return this.#wouldShowPlaceholder()
-      ? badCommand(FIRST_RELEASE)
+      ? badCommandAsync(FIRST_RELEASE)
       : this.#deps.outbox.send(type, content, ref);
   }
 

@@ -33,8 +33,8 @@ export class InfoDirectory {
     const { roster } = this.#deps.group;
     if (roster === undefined) return false;
     return entry === null
-      ? this.info.notePending(message, roster)
-      : this.info.noteFinal(entry, roster);
+      ? this.info.applyPending(message, roster)
+      : this.info.applyCommitted(entry, roster);
   }
 
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */

@@ -20,7 +20,7 @@ function open(log, final, options = {}) {
     self: keyOf(1),
     commit: 1,
     readTo: 1,
-    isCut: false,
+    wasTruncated: false,
     joined: () => 1,
     order: () => BY_POSITION,
     isBehind: () => false,
@@ -31,12 +31,12 @@ function open(log, final, options = {}) {
       clocks: NO_CLOCKS,
     }),
     clocks: () => NO_CLOCKS,
-    changed: () => undefined,
-    counted: () => undefined,
-    heard: () => undefined,
-    corrected: () => undefined,
-    turned: () => undefined,
-    reading: () => ({ topics: [], readIn: {}, muted: [] }),
+    onRowsChanged: () => undefined,
+    onCounted: () => undefined,
+    onUnread: () => undefined,
+    onCorrection: () => undefined,
+    onListNotice: () => undefined,
+    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
     isAdmin: () => false,
     onFailed: ({ message }) => expect.unreachable(message),
     ...options,
@@ -63,8 +63,8 @@ test('a message stays pending until it is final, even if the leader reuses its i
   ] as const) {
     final = seq;
     conversation.addFinal(log.slice(seq - 1, seq));
-    await vi.waitFor(() => expect(conversation.now.seq).toBe(seq));
-    expect(conversation.waiting).toHaveLength(left);
+    await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(seq));
+    expect(conversation.pending).toHaveLength(left);
   }
 });
 
@@ -72,7 +72,13 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   const texts = Array.from({ length: 900 }, (_, i) => says(i + 7, 2, `text ${i}`));
   const log = story([1], [1, 2], ...texts);
   const [changed, heard] = [vi.fn(), vi.fn()];
-  const options = { commit: 0, readTo: 102, changed, heard, joinedAt: () => 0 };
+  const options = {
+    commit: 0,
+    readTo: 102,
+    onRowsChanged: changed,
+    onUnread: heard,
+    joinedAt: () => 0,
+  };
   let final = 2;
   const conversation = open(log, () => final, options);
   await conversation.begin([]);
@@ -80,8 +86,8 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   await vi.waitFor(() => expect(changed).toHaveBeenCalled());
   final = log.length;
   conversation.addFinal(log.slice(2));
-  await vi.waitFor(() => expect(conversation.now.seq).toBe(log.length));
-  await conversation.count();
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
+  await conversation.recountUnread();
   const changes = changed.mock.calls.map(([change]) => change);
   expect(changes.at(-1).readTo).toBe(102);
   expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(conversation.unread?.first);
@@ -110,6 +116,6 @@ test('the earlier rows stay when the log is read in several parts', async () => 
   const conversation = open(log, () => 0, { commit: 3, read });
   await conversation.begin([]);
   conversation.addFinal(log.slice(3));
-  await vi.waitFor(() => expect(conversation.now.seq).toBe(log.length));
-  expect(conversation.now.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
+  expect(conversation.allTopics.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
 });

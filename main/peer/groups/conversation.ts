@@ -65,7 +65,7 @@ export interface UnreadMessage extends MessageSummary {
   /** The message was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
   /** The message is in a topic other than the selected one. */
-  readonly isAside: boolean;
+  readonly isInOtherTopic: boolean;
 }
 
 /** A group's topics, with the user's read state for them. */
@@ -102,16 +102,16 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   readonly personOf?: (device: PeerKey) => PersonKey;
   /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
-  readonly changed: (change: RowsChange) => void;
+  readonly onRowsChanged: (change: RowsChange) => void;
   /** The newest text or the number of unread messages may have changed. */
-  readonly counted: () => void;
+  readonly onCounted: () => void;
   /** Called once for each new unread message from another member. */
-  readonly heard: (heard: UnreadMessage) => void;
-  readonly turned: (turn: ListNotice) => void;
-  readonly reading: () => TopicReadState;
+  readonly onUnread: (incoming: UnreadMessage) => void;
+  readonly onListNotice: (notice: ListNotice) => void;
+  readonly topicReadState: () => TopicReadState;
   readonly isAdmin: (who: PersonKey) => boolean;
   /** Another member has edited or deleted a message, or an admin has hidden one. */
-  readonly corrected: (correction: Correction) => void;
+  readonly onCorrection: (correction: Correction) => void;
 }
 
 interface OrderedPending extends FoldedPending {
@@ -135,8 +135,8 @@ export class Conversation {
   /** `#pending` in order and folded; null after a change, until it is needed. */
   #ordered: OrderedPending | null = null;
   /** Sequence numbers of messages that are final but not yet projected. */
-  readonly #settling = new Map<MessageId, Seq>();
-  #now = EMPTY_CONVERSATION_VIEW;
+  readonly #unprojected = new Map<MessageId, Seq>();
+  #allTopics = EMPTY_CONVERSATION_VIEW;
   /** The newest rows that were emitted. While the projection catches up, they end before its last place. */
   #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
@@ -165,12 +165,12 @@ export class Conversation {
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
-  readonly #recount = new Alarm(() => void this.count());
+  readonly #recount = new Alarm(() => void this.recountUnread());
   #onRead: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
   constructor(options: ConversationOptions) {
-    const { commit, folder, group, isCut, onFailed, readTo, self, views } = options;
+    const { commit, folder, group, wasTruncated, onFailed, readTo, self, views } = options;
     this.#options = options;
     this.#readTo = readTo ?? commit;
     this.#hasViewed = readTo !== null;
@@ -180,28 +180,28 @@ export class Conversation {
       arrivals: this.#arrivals,
       readTo: this.#newAfter,
     });
-    this.#view = views.open({ folder, group, isCut, self, read, onChange, onFailed });
+    this.#view = views.open({ folder, group, wasTruncated, self, read, onChange, onFailed });
   }
 
   /**
    * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
    * closed.
    */
-  async begin(waiting: readonly PendingMessage[]): Promise<void> {
+  async begin(pending: readonly PendingMessage[]): Promise<void> {
     const { commit, readPending = {} } = this.#options;
     // Ids are ordered by their authors' times.
-    const read = waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
+    const read = pending.filter(({ author, id }) => id <= (readPending[author] ?? ''));
     this.#readPending = new Set(read.map(({ id }) => id));
-    for (const message of waiting) this.#pending.set(message.id, this.#arrived(message));
+    for (const message of pending) this.#pending.set(message.id, this.#arrived(message));
     this.#ordered = null;
     this.#view.final(commit);
-    this.#erase(waiting);
-    while (this.#now.seq < commit && this.#closing === null) {
+    this.#erase(pending);
+    while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
         this.#onRead = resolve;
       });
     }
-    await this.count();
+    await this.recountUnread();
   }
 
   /** Takes entries that have just become final, in order. */
@@ -210,7 +210,7 @@ export class Conversation {
     for (const entry of entries) {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
-      if (this.#pending.has(entry.id)) this.#settling.set(entry.id, entry.seq);
+      if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
       else if (entry.seq > newAfter)
         this.#report(
           this.#arrived(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
@@ -225,12 +225,12 @@ export class Conversation {
   /**
    * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
    */
-  addPending(heard: PendingMessage): PendingMessage | null {
-    const known = this.#pending.get(heard.id);
-    if (known !== undefined && known.n === heard.n && known.isDetached === heard.isDetached)
+  addPending(incoming: PendingMessage): PendingMessage | null {
+    const known = this.#pending.get(incoming.id);
+    if (known !== undefined && known.n === incoming.n && known.isDetached === incoming.isDetached)
       return null;
-    const { isDetached: _, ...kept } = known ?? this.#arrivedNow(heard);
-    const message = { ...kept, ...this.#withCorrectedTime(heard) };
+    const { isDetached: _, ...kept } = known ?? this.#arrivedNow(incoming);
+    const message = { ...kept, ...this.#withCorrectedTime(incoming) };
     this.#pending.set(message.id, message);
     this.#ordered = null;
     if (known === undefined) {
@@ -248,8 +248,8 @@ export class Conversation {
   }
 
   /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
-  #erase(waiting: readonly PendingMessage[]): void {
-    const deletions = waiting.flatMap(({ author, said }) =>
+  #erase(pending: readonly PendingMessage[]): void {
+    const deletions = pending.flatMap(({ author, said }) =>
       said.kind === 'deletion' ? [{ ...said, author }] : [],
     );
     if (deletions.length > 0) this.#view.erase(deletions);
@@ -290,7 +290,7 @@ export class Conversation {
   }
 
   get #arrivals(): ArrivalContext {
-    const waited = [...this.#settling.keys()].map(
+    const waited = [...this.#unprojected.keys()].map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return { joined: this.#findJoined(), self: this.#options.self, waited: new Map(waited) };
@@ -303,13 +303,13 @@ export class Conversation {
   }
 
   /** The newest final rows of all topics. */
-  get now(): ConversationView {
-    return this.#now;
+  get allTopics(): ConversationView {
+    return this.#allTopics;
   }
 
   /** The newest final rows of the selected topic, or of all topics if none is selected. */
   get shown(): ConversationView {
-    return this.#topic ?? this.#now;
+    return this.#topic ?? this.#allTopics;
   }
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
@@ -318,7 +318,7 @@ export class Conversation {
   }
 
   /** The pending and detached messages, in the order in which they are shown. */
-  get waiting(): readonly PendingMessage[] {
+  get pending(): readonly PendingMessage[] {
     return this.#folded.messages;
   }
 
@@ -340,13 +340,13 @@ export class Conversation {
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get unreadCount(): Pick<Unread, 'count' | 'calls'> {
-    const { muted } = this.#options.reading();
-    const waiting = this.#unreadPending.filter(
+    const { muted } = this.#options.topicReadState();
+    const pending = this.#unreadPending.filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
-    const calls = waiting.filter(({ id }) => this.#mentions.has(id));
+    const calls = pending.filter(({ id }) => this.#mentions.has(id));
     const { count, calls: finalCalls } = this.#unread;
-    return { count: count + waiting.length, calls: finalCalls + calls.length };
+    return { count: count + pending.length, calls: finalCalls + calls.length };
   }
 
   /** The number of unread messages, final or pending, in each topic that has any. */
@@ -372,7 +372,7 @@ export class Conversation {
   /** The user's newest pending text from another device. It stands after all final messages. */
   get #pendingAnswer(): Answered | undefined {
     const { isAnswer } = this.#options;
-    const text = isAnswer && this.waiting.findLast(isAnswer);
+    const text = isAnswer && this.pending.findLast(isAnswer);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
 
@@ -402,14 +402,14 @@ export class Conversation {
   markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    const read = this.waiting.filter(({ author, id }) => id <= (readPending[author] ?? ''));
+    const read = this.pending.filter(({ author, id }) => id <= (readPending[author] ?? ''));
     this.#readPending = new Set([...this.#readPending, ...read.map(({ id }) => id)]);
     this.#countSoon();
   }
 
   /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
   markReadIn(topic: TopicId): void {
-    const read = this.waiting.filter((message) => message.topic === topic).map(({ id }) => id);
+    const read = this.pending.filter((message) => message.topic === topic).map(({ id }) => id);
     // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
     const earlier = [...this.#readPending];
     const final = earlier.filter((id) => !this.#pending.has(id)).slice(-UNREAD_MAX);
@@ -422,26 +422,26 @@ export class Conversation {
   }
 
   /** Recounts; resolves when {@link unread} is up to date. */
-  async count(): Promise<void> {
+  async recountUnread(): Promise<void> {
     const { ask } = this.#view;
-    const { topics, ...reading } = this.#options.reading();
-    const question = {
+    const { topics, ...readState } = this.#options.topicReadState();
+    const query = {
       after: this.#newAfter,
       answer: this.#pendingAnswer ?? this.#options.answer?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(
-        (id) => !this.#pending.has(id) || this.#settling.has(id),
+        (id) => !this.#pending.has(id) || this.#unprojected.has(id),
       ),
-      ...reading,
+      ...readState,
     };
     const topic = this.#topic?.topic;
     [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
-      ask({ kind: 'unread', ...question }),
-      topic === undefined ? null : ask({ kind: 'unread', ...question, topic }),
-      topics.length === 0 ? {} : ask({ kind: 'unread-in', ...question, topics }),
+      ask({ kind: 'unread', ...query }),
+      topic === undefined ? null : ask({ kind: 'unread', ...query, topic }),
+      topics.length === 0 ? {} : ask({ kind: 'unread-in', ...query, topics }),
     ]);
-    if (this.#closing === null) this.#options.counted();
+    if (this.#closing === null) this.#options.onCounted();
   }
 
   /** Idempotent. No callback is called afterwards. */
@@ -476,7 +476,7 @@ export class Conversation {
         else this.#hidden.delete(change.message);
       }
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
-      this.#options.corrected(change);
+      this.#options.onCorrection(change);
     }
     for (const row of rows)
       if (row.kind === 'text' && !this.#history.has(row.id)) void this.#reportText(row);
@@ -491,15 +491,15 @@ export class Conversation {
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;
     const isWithdrawn = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isMention && this.#options.reading().muted.includes(row.topic ?? '');
+    const isMuted = !isMention && this.#options.topicReadState().muted.includes(row.topic ?? '');
     if (this.#closing !== null || isWithdrawn || isMuted) return;
     if (isMention && this.#pending.has(message)) {
       this.#mentions.add(message);
-      this.#options.counted();
+      this.#options.onCounted();
     }
     const text = messageSummaryOf(row);
-    const isAside = this.#topic !== null && this.#topic.topic !== row.topic;
-    this.#options.heard({ author, message, sentAt, text, isMention, isMissed, isAside });
+    const isInOtherTopic = this.#topic !== null && this.#topic.topic !== row.topic;
+    this.#options.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
@@ -508,9 +508,9 @@ export class Conversation {
   }
 
   #onChange({ end, isFresh, newest, places, rows, seq, shown, skipped, turns }: ViewChange): void {
-    const settled = [...this.#settling].flatMap(([id, at]) => (at <= seq ? [id] : []));
+    const settled = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
     for (const id of settled) {
-      this.#settling.delete(id);
+      this.#unprojected.delete(id);
       this.#pending.delete(id);
       this.#ordered = null;
       this.#mentions.delete(id);
@@ -518,19 +518,24 @@ export class Conversation {
     }
     // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
-    const numbering = isNew ? newNumbering() : this.#now.numbering;
+    const numbering = isNew ? newNumbering() : this.#allTopics.numbering;
     const known = isFresh ? rows : [...this.#emitted, ...rows];
-    this.#now = { numbering, seq, places, end, rows: lastRows(known, places) };
-    const isBehind = this.#now.rows.length === 0;
+    this.#allTopics = { numbering, seq, places, end, rows: lastRows(known, places) };
+    const isBehind = this.#allTopics.rows.length === 0;
     this.#emitted = isBehind
       ? known.filter(({ place }) => place > places - NEWEST_MAX)
-      : this.#now.rows;
+      : this.#allTopics.rows;
     this.#newest = newest;
     if (shown === null) this.#topic = null;
     const update =
-      shown === null ? { ...this.#now, rows, skipped } : this.#onTopicChange(shown, seq);
-    this.#options.changed({ ...update, settled, missedTo: this.#missedTo, readTo: this.#newAfter });
-    for (const turn of turns) this.#options.turned(turn);
+      shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
+    this.#options.onRowsChanged({
+      ...update,
+      settled,
+      missedTo: this.#missedTo,
+      readTo: this.#newAfter,
+    });
+    for (const notice of turns) this.#options.onListNotice(notice);
     this.#countSoon();
     this.#onRead();
   }

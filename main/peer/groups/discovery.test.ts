@@ -12,32 +12,32 @@ vi.mock('../../platform/mdns/discovery.ts', () => ({
   },
 }));
 
-function neighbours(startsLate: boolean): AppDiscovery {
+function discovery(startsLate: boolean): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
   const around = { asked: nothing, invited: nothing, changed: nothing };
   const log = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
   const made = new AppDiscovery({ ...around, log, startsLate, inviteTo, isWanted: () => true });
-  made.renew();
+  made.applySettings();
   return made;
 }
 
 test('on systems with a firewall prompt, discovery starts only when it is needed', () => {
-  const first = neighbours(true);
+  const first = discovery(true);
   expect(first.view().search).toBe('possible');
   expect(opened).not.toHaveBeenCalled();
   first.search();
   expect(first.view().search).toBe('running');
   expect(opened).toHaveBeenCalledTimes(1);
 
-  const member = neighbours(true);
+  const member = discovery(true);
   member.seek({ group: new Uint8Array(16), port: 6001, found: () => undefined });
   expect(member.view().search).toBeNull();
   expect(opened).toHaveBeenCalledTimes(1);
 });
 
 test('on other systems discovery starts at once', () => {
-  expect(neighbours(false).view().search).toBeNull();
+  expect(discovery(false).view().search).toBeNull();
   expect(opened).toHaveBeenCalledTimes(1);
 });

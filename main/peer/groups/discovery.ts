@@ -66,7 +66,7 @@ export class AppDiscovery {
   }
 
   /** Starts or stops discovery according to the settings. */
-  renew(): void {
+  applySettings(): void {
     const { changed, isWanted, log } = this.#options;
     const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#nearby !== null)) return;
@@ -104,7 +104,7 @@ export class AppDiscovery {
 
   #begin(): void {
     this.#isNeeded = true;
-    this.renew();
+    this.applySettings();
   }
 
   get #search(): NearbyView['search'] {

@@ -15,10 +15,10 @@ export async function forwardFile(
   const source = manager.get(from)?.commands ?? null;
   const target = manager.get(to)?.commands ?? null;
   if (source === null || target === null) {
-    return REQUESTS.forwardFile.unanswered(t.errors.notOpen);
+    return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   }
   const file = await source.fileOf(message);
   const whole = source.files.whole(message);
-  if (file === null || whole === null) return REQUESTS.forwardFile.unanswered(t.files.notHere);
+  if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
   return target.files.forward(file, whole, text);
 }

@@ -10,7 +10,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { FileImport } from '../files/import.ts';
 import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
-import { localised, refusal } from './window/error-text.ts';
+import { localised, notReady } from './window/error-text.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
@@ -24,12 +24,12 @@ export class GroupFiles implements FileAnswers {
 
   async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, PeerError>> {
     await this.dropFile();
-    if (size > FILE_BYTES_MAX) return refusal(t.files.tooLarge);
+    if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return refusingOnError(async () => {
       const { files } = await this.#peer.whenRunning();
-      if (!(await files.hasRoom(size))) return refusal(t.files.noRoom);
+      if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
       this.#import = await files.take();
-      return this.#import === null ? refusal(t.errors.notOpen) : ok(null);
+      return this.#import === null ? notReady(t.errors.notOpen) : ok(null);
     });
   }
 
@@ -38,7 +38,7 @@ export class GroupFiles implements FileAnswers {
       const isTaken = await this.#import?.add(bytes);
       if (isTaken === true) return ok(null);
       await this.dropFile();
-      return refusal(isTaken === false ? t.files.tooLarge : t.files.notTaken);
+      return notReady(isTaken === false ? t.files.tooLarge : t.files.notTaken);
     });
   }
 
@@ -60,7 +60,7 @@ export class GroupFiles implements FileAnswers {
     return refusingOnError(async () => {
       const fileImport = this.#import;
       this.#import = null;
-      if (fileImport === null) return refusal(t.files.notTaken);
+      if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...facts, size, digest: await fileImport.end() };
       const { messages } = await this.#peer.whenRunning();
@@ -89,12 +89,12 @@ export class GroupFiles implements FileAnswers {
     return null;
   }
 
-  async hearFile({ message }: GroupArgs<'hearFile'>): Promise<null> {
-    (await this.#files()).hear(message);
+  async markPlayed({ message }: GroupArgs<'markPlayed'>): Promise<null> {
+    (await this.#files()).markPlayed(message);
     return null;
   }
 
-  async freeFile({ evenLast, message }: GroupArgs<'freeFile'>): Promise<boolean> {
+  async evictFile({ evenLast, message }: GroupArgs<'evictFile'>): Promise<boolean> {
     return (await this.#files()).free(message, evenLast);
   }
 
@@ -114,9 +114,9 @@ export class GroupFiles implements FileAnswers {
   forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
     return refusingOnError(async () => {
       const { files, messages } = await this.#peer.whenRunning();
-      if (!(await files.hasRoom(file.size))) return refusal(t.files.noRoom);
+      if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const fileImport = await files.take();
-      if (fileImport === null) return refusal(t.errors.notOpen);
+      if (fileImport === null) return notReady(t.errors.notOpen);
       try {
         for await (const piece of streamChunks(file)) await fileImport.add(piece);
       } catch (error) {
@@ -133,9 +133,9 @@ export class GroupFiles implements FileAnswers {
     return refusingOnError(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
-      if (!(await files.hasRoom(size))) return refusal(t.files.noRoomToOpen);
+      if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
       const path = await files.lend(message, name);
-      return path === null ? refusal(t.files.notHere) : ok(path);
+      return path === null ? notReady(t.files.notHere) : ok(path);
     });
   }
 
@@ -156,6 +156,6 @@ async function refusingOnError<Value>(
   try {
     return await take();
   } catch (error) {
-    return refusal(t.files.notCopied((error as Error).message));
+    return notReady(t.files.notCopied((error as Error).message));
   }
 }

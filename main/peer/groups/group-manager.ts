@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
-import { OpenGroup, type OpenGroupOptions } from './open-group.ts';
+import { GroupSession, type GroupSessionOptions } from './open-group.ts';
 import { inviteGroupId, type OpenParams, reopenParams, resumeJoinParams } from './opening.ts';
 import { compareInList } from './overview/group-marks.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
@@ -18,9 +18,9 @@ import type { UnreplicatedCounts } from './window/quit-warning.ts';
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
   /** Some card may have changed. */
-  readonly renew: () => void;
+  readonly resumeServing: () => void;
   /** A new group could not be opened; its opener has the reason. */
-  readonly onRefused?: (group: OpenGroup) => void;
+  readonly onRefused?: (group: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved: (ref: GroupRef) => void;
   /** The last chance to write to the groups. The shutdown waits briefly for the result. */
@@ -28,7 +28,7 @@ export interface GroupListener {
 }
 
 export interface GroupManagerOptions extends Omit<
-  OpenGroupOptions,
+  GroupSessionOptions,
   'changed' | 'emit' | 'refused'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
@@ -44,9 +44,9 @@ const shutdownWaitMs = 1_000;
 
 export class GroupManager {
   readonly #options: GroupManagerOptions;
-  readonly #listed = new Map<GroupRef, OpenGroup>();
+  readonly #listed = new Map<GroupRef, GroupSession>();
   /** Groups that are being added to the list or removed from it. */
-  readonly #unlisted = new Set<OpenGroup>();
+  readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
   #ended = false;
 
@@ -68,7 +68,7 @@ export class GroupManager {
   }
 
   /** The groups in the order of the group list. */
-  list(): readonly OpenGroup[] {
+  list(): readonly GroupSession[] {
     const { store } = this.#options;
     return [...this.#listed.values()].sort((a, b) =>
       compareInList(store.group(a.ref), store.group(b.ref)),
@@ -76,7 +76,7 @@ export class GroupManager {
   }
 
   /** Null if the user is no longer in the group. */
-  get(ref: GroupRef): OpenGroup | null {
+  get(ref: GroupRef): GroupSession | null {
     return this.#listed.get(ref) ?? null;
   }
 
@@ -86,7 +86,7 @@ export class GroupManager {
   }
 
   /** The groups with messages or files of the user that no other peer has yet, with their counts. */
-  get onlyHere(): readonly UnreplicatedCounts[] {
+  get unreplicated(): readonly UnreplicatedCounts[] {
     return this.list()
       .map((group) => ({
         name: group.card().name,
@@ -111,7 +111,7 @@ export class GroupManager {
   }
 
   /** The groups with valid invites that no other peer could admit if this app quit. */
-  get groupsWithoutOtherAdmitter(): readonly OpenGroup[] {
+  get groupsWithoutOtherAdmitter(): readonly GroupSession[] {
     return this.list().filter(({ isOnlyAdmitter }) => isOnlyAdmitter);
   }
 
@@ -171,7 +171,7 @@ export class GroupManager {
   }
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
-  findByInvite(invite: string): OpenGroup | null {
+  findByInvite(invite: string): GroupSession | null {
     const id = inviteGroupId(invite);
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
@@ -185,7 +185,7 @@ export class GroupManager {
   }
 
   /** Takes a group out of the list and leaves it. */
-  async drop(group: OpenGroup, how?: LeaveMode): Promise<void> {
+  async drop(group: GroupSession, how?: LeaveMode): Promise<void> {
     this.#options.store.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
@@ -195,7 +195,7 @@ export class GroupManager {
   }
 
   /** Leaves the group permanently and deletes all its local data. */
-  async leavePermanently(group: OpenGroup): Promise<void> {
+  async leavePermanently(group: GroupSession): Promise<void> {
     const { forgetInvite, store, log } = this.#options;
     const { ref } = group;
     await this.drop(group, 'for-good');
@@ -209,17 +209,17 @@ export class GroupManager {
   }
 
   /** Applies changed settings: the language of the cards, presence and trace sharing. */
-  renew(): void {
-    for (const { presences, sharing } of this.#listed.values()) {
-      presences.renew();
-      sharing.renew();
+  applySettings(): void {
+    for (const { presences, traceSharing } of this.#listed.values()) {
+      presences.applySettings();
+      traceSharing.applySettings();
     }
     this.changed();
   }
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
   changed(): void {
-    if (!this.#ended) for (const listener of this.#listeners) listener.renew();
+    if (!this.#ended) for (const listener of this.#listeners) listener.resumeServing();
   }
 
   /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */
@@ -232,8 +232,8 @@ export class GroupManager {
     await Promise.all(all.map((group) => group.opener.leave()));
   }
 
-  #newGroup(ref: GroupRef): OpenGroup {
-    const group: OpenGroup = new OpenGroup(ref, {
+  #newGroup(ref: GroupRef): GroupSession {
+    const group: GroupSession = new GroupSession(ref, {
       ...this.#options,
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);

@@ -127,7 +127,7 @@ type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 type Obstacle = Pick<Extract<GroupPhase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
-const leaveMaxMs = 3_500;
+const LEAVE_MAX_MS = 3_500;
 const dataIsGone: PeerError = {
   code: 'CORRUPT',
   message:
@@ -205,9 +205,9 @@ export class GroupOpener {
 
   /** Forks the group without members who never return, or follows another member's fork. */
   fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
-    const goOn = forkDecisionOf(how, this.#offeredFork);
+    const fork = forkDecisionOf(how, this.#offeredFork);
     this.#offeredFork = null;
-    return goOn === null ? Promise.resolve(ok(null)) : this.reopen({ goOn });
+    return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
   }
 
   /** Opens a stored group, after leaving it if it is open. */
@@ -234,13 +234,13 @@ export class GroupOpener {
     if (attempt === null) return;
     const { opened, commands, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
-    if (peer === null) return withTimeout(opened, leaveMaxMs);
+    if (peer === null) return withTimeout(opened, LEAVE_MAX_MS);
     if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
     const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
       Promise.all([commands?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
-      leaveMaxMs,
+      LEAVE_MAX_MS,
     );
     this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
   }
@@ -255,7 +255,7 @@ export class GroupOpener {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { anywhere, goOn, groupName, identity, invite, code, seeds } = attempt.opening;
+    const { anywhere, fork, groupName, identity, invite, code, seeds } = attempt.opening;
     const { earlyFor, store, log, openPeerHandle, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
@@ -277,7 +277,7 @@ export class GroupOpener {
         presence,
         staysReadable: true,
         ...(invite !== null && { early: earlyFor(invite) }),
-        ...(goOn && { goOn }),
+        ...(fork && { fork }),
         ...(attempt.opening.isChat === true && { isChat: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
@@ -409,7 +409,7 @@ export class GroupOpener {
   async #retryWith(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
     const { conversation, opening, peer } = attempt;
     this.#options.log.info('another-id', { id: opening.identity.id });
-    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
     if (this.#attempt !== attempt) return ok(null);
     const identity = { ...opening.identity, id, name: null };
     return this.open({ ...opening, identity });
@@ -452,7 +452,7 @@ export class GroupOpener {
     // A greeting can be final before it is accepted here, and would then also stay in the pending list.
     await peer.last.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
-    if (attempt.opening.goOn !== undefined) this.#listener.onForked(peer.status().commit);
+    if (attempt.opening.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const record = this.#record();
     if (record !== null && record.group !== group) {
       // The data folder was empty, so the peer has founded a new group in it.
@@ -511,7 +511,7 @@ export class GroupOpener {
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
   async #discard({ conversation, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { store, log } = this.#options;
-    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), leaveMaxMs);
+    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
     if (this.#record() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }
 }

@@ -16,9 +16,9 @@ test('a pending message is remembered as held by the leader that has ordered it,
   await until(() =>
     expect(writer.status('Choir')).toMatchObject({ leader: id, established: false }),
   );
-  const view = () => writer.group('Choir').view();
+  const view = () => writer.group('Choir').snapshot();
   const held = () =>
-    view().waiting.map((one) => view().presence.lastSeen[key]?.holds?.includes(one.id));
+    view().pending.map((one) => view().presence.lastSeen[key]?.holds?.includes(one.id));
   await writer.say('Choir', 'heard');
   await until(() => expect(held()).toEqual([true]));
 

@@ -50,9 +50,15 @@ test.each<[string, Story, number | undefined]>([
       self: keyOf(1),
       commit: final,
       readTo: 1,
-      isCut: false,
+      wasTruncated: false,
     },
-    ...{ changed: nothing, counted: nothing, heard: nothing, corrected: nothing, turned: nothing },
+    ...{
+      onRowsChanged: nothing,
+      onCounted: nothing,
+      onUnread: nothing,
+      onCorrection: nothing,
+      onListNotice: nothing,
+    },
     ...{
       joined: () => joined,
       order: () => BY_POSITION,
@@ -66,7 +72,7 @@ test.each<[string, Story, number | undefined]>([
       decided: NOTHING_DECIDED,
       clocks: clocks(),
     }),
-    reading: () => ({ topics: [], readIn: {}, muted: [] }),
+    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
     onFailed: ({ message }) => expect.unreachable(message),
   });
   onTestFinished(async () => {
@@ -82,7 +88,7 @@ test.each<[string, Story, number | undefined]>([
   }
   [final, now] = [3, WRITTEN + finalAt * HOUR];
   conversation.addFinal(log.slice(2));
-  await vi.waitFor(() => expect(conversation.now.seq).toBe(3));
-  const row = conversation.now.rows.at(-1);
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));
+  const row = conversation.allTopics.rows.at(-1);
   expect([row?.kind, row?.arrivedAt]).toEqual(['text', expected]);
 });

@@ -26,7 +26,7 @@ let heard = 0;
 /** Delivers a new message. */
 function hear(part: Partial<NotifiableMessage> = {}): void {
   heard += 1;
-  notifier.hear({ ...news, message: `m${heard}`, ...part });
+  notifier.onMessage({ ...news, message: `m${heard}`, ...part });
 }
 
 beforeEach(() => {
@@ -49,52 +49,52 @@ afterEach(() => {
 });
 
 test('the first message notifies at once, and the following ones are batched', () => {
-  notifier.hear(news);
+  notifier.onMessage(news);
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
   for (const text of ['and when?', 'anybody?']) hear({ text });
   hear({ group: 'lab', title: 'Lab', text: 'hi' });
   expect(story.splice(0)).toHaveLength(2);
   vi.advanceTimersByTime(5_000);
   expect(story.splice(0)).toEqual(['Lake weekend | 2 new messages']);
-  notifier.hear(news);
+  notifier.onMessage(news);
   expect(story).toEqual([]);
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test('a join request notifies unless the window is focused', () => {
-  notifier.asked('lake', 'Lake weekend', 'Mia');
+  notifier.onJoinRequest('lake', 'Lake weekend', 'Mia');
   expect(story.splice(0)).toEqual(['Lake weekend | Mia would like to join Lake weekend.']);
   focused = true;
-  notifier.asked('lake', 'Lake weekend', 'Mia');
+  notifier.onJoinRequest('lake', 'Lake weekend', 'Mia');
   expect(story).toEqual([]);
 });
 
 test('admission notifies unless the group is on screen', () => {
-  notifier.letIn('lake', 'Lake weekend');
-  notifier.letIn('lake', '');
+  notifier.onAdmitted('lake', 'Lake weekend');
+  notifier.onAdmitted('lake', '');
   const words = 'You are in! The conversation is here.';
   expect(story.splice(0)).toEqual([`Lake weekend | ${words}`, `Lockstep | ${words}`]);
   focused = true;
-  notifier.letIn('lab', 'Lab');
+  notifier.onAdmitted('lab', 'Lab');
   expect(story).toEqual([]);
-  notifier.letIn('lake', 'Lake weekend');
+  notifier.onAdmitted('lake', 'Lake weekend');
   expect(story).toHaveLength(1);
 });
 
 test('a long text is truncated at a character boundary', () => {
-  notifier.hear({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
+  notifier.onMessage({ ...news, text: `${'a'.repeat(195)}👨‍👩‍👧 and more` });
   expect(story).toEqual([`Lake weekend | Ben: ${'a'.repeat(195)}`]);
 });
 
 test('right-to-left names and texts do not reorder a notification', () => {
-  notifier.hear({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
+  notifier.onMessage({ ...news, author: 'דנה', text: 'שלום! מה שלומך?' });
   expect(story).toEqual(['Lake weekend | \u2068דנה\u2069: \u2068שלום! מה שלומך?\u2069']);
 });
 
 test('without previews a notification shows neither author nor text', () => {
   settings = { ...settings, previews: false };
-  notifier.hear(news);
+  notifier.onMessage(news);
   expect(story).toEqual(['Lake weekend | New message']);
 });
 
@@ -106,23 +106,23 @@ test.each([
 ] as const)('there is no notification when %s', (_, chosen, isFocused, part) => {
   settings = { ...settings, ...chosen };
   focused = isFocused;
-  notifier.hear({ ...news, ...part });
+  notifier.onMessage({ ...news, ...part });
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual([]);
 });
 
 test('the mentions-only level notifies of mentions and replies', () => {
   settings = { ...settings, notifications: 'calls' };
-  notifier.hear({ ...news, isMention: true });
+  notifier.onMessage({ ...news, isMention: true });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
 test("a group's level overrides the global setting in both directions", () => {
-  notifier.hear({ ...news, announced: 'off', isMention: true });
-  notifier.hear({ ...news, announced: 'calls' });
+  notifier.onMessage({ ...news, announced: 'off', isMention: true });
+  notifier.onMessage({ ...news, announced: 'calls' });
   expect(story).toEqual([]);
   settings = { ...settings, notifications: 'off' };
-  notifier.hear({ ...news, announced: 'all' });
+  notifier.onMessage({ ...news, announced: 'all' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -140,7 +140,7 @@ test('missed messages give one summary, however long the catch-up takes', () => 
 test('reading a group withdraws its notification and drops its queue', () => {
   hear();
   hear();
-  notifier.seen('lake');
+  notifier.onRead('lake');
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
@@ -150,8 +150,8 @@ test('a deletion withdraws and dequeues a message, and an edit updates the queue
   for (const message of ['deleted', 'edited']) hear({ message });
   const author = 'b';
   for (const message of ['on screen', 'deleted'])
-    notifier.correct('lake', { kind: 'deletion', message, author });
-  notifier.correct('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
+    notifier.onCorrection('lake', { kind: 'deletion', message, author });
+  notifier.onCorrection('lake', { kind: 'edit', message: 'edited', author, text: 'who cooks?' });
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual([
     'Lake weekend | Ben: who drives?',
@@ -163,23 +163,23 @@ test('a deletion withdraws and dequeues a message, and an edit updates the queue
 test('a deletion also withdraws a missed message', () => {
   hear({ message: 'deleted', isMissed: true });
   hear({ message: 'missed', isMissed: true });
-  notifier.correct('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
+  notifier.onCorrection('lake', { kind: 'deletion', message: 'deleted', author: 'b' });
   vi.advanceTimersByTime(60_000);
-  notifier.correct('lake', { kind: 'deletion', message: 'missed', author: 'b' });
+  notifier.onCorrection('lake', { kind: 'deletion', message: 'missed', author: 'b' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- summary']);
 });
 
 test("an admin's hiding withdraws any author's message", () => {
   for (const message of ['on screen', 'later']) hear({ message });
   for (const message of ['on screen', 'later'])
-    notifier.correct('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
+    notifier.onCorrection('lake', { kind: 'hiding', message, author: 'admin', isHidden: true });
   vi.advanceTimersByTime(5_000);
   expect(story).toEqual(['Lake weekend | Ben: who drives?', '- lake']);
 });
 
 test('a deletion by another author is ignored', () => {
   hear({ message: 'kept' });
-  notifier.correct('lake', { kind: 'deletion', message: 'kept', author: 'c' });
+  notifier.onCorrection('lake', { kind: 'deletion', message: 'kept', author: 'c' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -190,37 +190,37 @@ test('a list event notifies like a mention, also at the mentions-only level', ()
     question: 'Who **rides**?',
     turn: { kind: 'seated', label: 'Car' },
   } as const;
-  notifier.turned({ ...news, announced: 'calls' }, turn);
-  notifier.turned({ ...news, group: 'club', announced: 'off' }, turn);
+  notifier.onListNotice({ ...news, announced: 'calls' }, turn);
+  notifier.onListNotice({ ...news, group: 'club', announced: 'off' }, turn);
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
 
 test('messages outside the selected topic notify', () => {
   [focused, selected] = [true, 'lake'];
   hear({ text: 'on screen' });
-  hear({ text: 'in another topic', isAside: true });
+  hear({ text: 'in another topic', isInOtherTopic: true });
   expect(story).toEqual(['Lake weekend | Ben: in another topic']);
 });
 
 test('a device that is not in use waits ten seconds, and stays silent if the message is read elsewhere', () => {
-  hear({ ringsElsewhere: true });
+  hear({ hasOtherDeviceOnline: true });
   vi.advanceTimersByTime(9_999);
-  notifier.seen('lake', 'elsewhere');
+  notifier.onRead('lake', 'elsewhere');
   vi.advanceTimersByTime(60_000);
   expect(story.splice(0)).toEqual(['- lake']);
-  hear({ ringsElsewhere: true });
+  hear({ hasOtherDeviceOnline: true });
   vi.advanceTimersByTime(9_999);
   expect(story).toEqual([]);
   vi.advanceTimersByTime(1);
   expect(story.splice(0)).toEqual(['Lake weekend | Ben: who drives?']);
-  notifier.seen('lab');
-  hear({ group: 'choir', title: 'Choir', ringsElsewhere: true });
+  notifier.onRead('lab');
+  hear({ group: 'choir', title: 'Choir', hasOtherDeviceOnline: true });
   expect(story).toEqual(['- lab', 'Choir | Ben: who drives?']);
 });
 
 test('missed messages that were read on another device get no summary', () => {
   hear({ isMissed: true });
-  notifier.seen('lake', 'elsewhere');
+  notifier.onRead('lake', 'elsewhere');
   vi.advanceTimersByTime(60_000);
   expect(story).toEqual(['- lake']);
 });

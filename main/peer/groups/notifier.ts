@@ -36,9 +36,9 @@ export interface NotifiableMessage {
   /** It was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
   /** It belongs to a topic other than the one selected in its group. */
-  readonly isAside?: boolean;
+  readonly isInOtherTopic?: boolean;
   /** Another of the user's devices is online in its group. */
-  readonly ringsElsewhere?: boolean;
+  readonly hasOtherDeviceOnline?: boolean;
 }
 
 /** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
@@ -59,7 +59,7 @@ export interface NotifierOptions {
   readonly isFocused: () => boolean;
   /** Whether this group is selected in the window. */
   readonly isSelected: (group: GroupRef) => boolean;
-  readonly show: (announcement: DesktopNotification) => void;
+  readonly show: (notification: DesktopNotification) => void;
   /** Withdraws a group's notification; null for the summary. */
   readonly hide: (group: GroupRef | null) => void;
 }
@@ -68,20 +68,20 @@ export interface NotifierOptions {
 type Batch = Map<MessageId, NotifiableMessage>;
 
 /** Minimum interval between two notifications of one group, milliseconds. */
-const pauseMs = 5_000;
+const THROTTLE_MS = 5_000;
 /** Debounce of the summary: it shows once no missed message has arrived for this long, milliseconds. */
-const calmMs = 3_000;
+const SUMMARY_DEBOUNCE_MS = 3_000;
 /** How long a device that is not in use waits for another one to read a message, milliseconds. */
-const holdMs = 10_000;
+const HOLD_MS = 10_000;
 /** Longest part of a message that is shown, UTF-16 units. */
-const previewLength = 200;
+const PREVIEW_LENGTH = 200;
 
 /** One instance serves all groups. */
 export class Notifier {
   readonly #options: NotifierOptions;
   readonly #timeouts = new Timeouts();
   /** The throttled groups, each with the messages that arrived since its last notification. */
-  readonly #paused = new Map<GroupRef, Batch>();
+  readonly #throttled = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
   /** The messages that wait for another of the user's devices, by group. */
   readonly #held = new Map<GroupRef, Batch>();
@@ -95,58 +95,68 @@ export class Notifier {
   }
 
   /** Handles a new unread message. */
-  hear(news: NotifiableMessage): void {
+  onMessage(incoming: NotifiableMessage): void {
     const { isFocused, isSelected, settings } = this.#options;
-    if (!notifies(news.announced ?? settings().notifications, news.isMention)) return;
-    const isOnScreen = isSelected(news.group) && news.isAside !== true;
+    if (!notifies(incoming.announced ?? settings().notifications, incoming.isMention)) return;
+    const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
     // With the window focused, the group list already shows what was missed.
-    if (isFocused() && (isOnScreen || news.isMissed)) return;
-    if (news.isMissed) {
-      if (this.#missed === null) this.#timeouts.after(calmMs, () => this.#summarise(0));
+    if (isFocused() && (isOnScreen || incoming.isMissed)) return;
+    if (incoming.isMissed) {
+      if (this.#missed === null)
+        this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(0));
       this.#missed ??= new Map();
-      this.#missed.set(news.message, news);
+      this.#missed.set(incoming.message, incoming);
       return;
     }
     const isInUse = this.#readAt === null ? isFocused() : this.#readAt === 'here';
-    if (news.ringsElsewhere === true && !isInUse) {
-      this.#hold(news);
+    if (incoming.hasOtherDeviceOnline === true && !isInUse) {
+      this.#hold(incoming);
       return;
     }
-    const since = this.#paused.get(news.group);
-    if (since === undefined) this.#announce(news.group, new Map([[news.message, news]]));
-    else since.set(news.message, news);
+    const queued = this.#throttled.get(incoming.group);
+    if (queued === undefined)
+      this.#showAndThrottle(incoming.group, new Map([[incoming.message, incoming]]));
+    else queued.set(incoming.message, incoming);
   }
 
   /**
    * Applies an edit, deletion or hiding. A queued message notifies with its edited text. A deleted or hidden one is
    * dropped from the queue, and its notification is withdrawn.
    */
-  correct(group: GroupRef, change: Correction): void {
+  onCorrection(group: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
     if (kind === 'hiding' && !change.isHidden) return;
-    const isMeant = (news: NotifiableMessage | undefined): news is NotifiableMessage =>
-      news?.message === message && (kind === 'hiding' || news.by === author);
-    for (const batch of [this.#paused.get(group), this.#held.get(group), this.#missed]) {
-      const news = batch?.get(message);
-      if (!isMeant(news)) continue;
-      if (kind === 'edit') batch?.set(message, { ...news, text: change.text });
+    const isTarget = (incoming: NotifiableMessage | undefined): incoming is NotifiableMessage =>
+      incoming?.message === message && (kind === 'hiding' || incoming.by === author);
+    for (const batch of [this.#throttled.get(group), this.#held.get(group), this.#missed]) {
+      const incoming = batch?.get(message);
+      if (!isTarget(incoming)) continue;
+      if (kind === 'edit') batch?.set(message, { ...incoming, text: change.text });
       else batch?.delete(message);
     }
     if (kind === 'edit') return;
-    for (const [about, news] of this.#shown) if (isMeant(news)) this.#hide(about);
+    for (const [about, incoming] of this.#shown) if (isTarget(incoming)) this.#hide(about);
   }
 
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
-  turned(
+  onListNotice(
     list: Pick<NotifiableMessage, 'group' | 'title' | 'announced'>,
     { message, question, turn }: ListNotice,
   ): void {
     const text = describeListNotification(turn, question);
-    this.hear({ ...list, message, author: '', by: '', text, isMention: true, isMissed: false });
+    this.onMessage({
+      ...list,
+      message,
+      author: '',
+      by: '',
+      text,
+      isMention: true,
+      isMissed: false,
+    });
   }
 
   /** Notifies of a join request from the local network. */
-  asked(group: GroupRef, title: string, name: string): void {
+  onJoinRequest(group: GroupRef, title: string, name: string): void {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
@@ -156,7 +166,7 @@ export class Notifier {
   }
 
   /** Notifies of an invitation to a direct chat, which has come through `group`. */
-  invitedToChat(group: GroupRef, name: string): void {
+  onChatInvitation(group: GroupRef, name: string): void {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
@@ -166,7 +176,7 @@ export class Notifier {
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
-  letIn(group: GroupRef, title: string): void {
+  onAdmitted(group: GroupRef, title: string): void {
     const { isFocused, isSelected, settings, show } = this.#options;
     if ((isFocused() && isSelected(group)) || settings().notifications === 'off') return;
     const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
@@ -175,11 +185,12 @@ export class Notifier {
   }
 
   /** Clears a group's notifications because the user has read it, on this device or on another. */
-  seen(group: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
+  onRead(group: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
     this.#readAt = where;
     this.#held.delete(group);
-    for (const [id, news] of this.#missed ?? []) if (news.group === group) this.#missed?.delete(id);
-    this.#paused.get(group)?.clear();
+    for (const [id, incoming] of this.#missed ?? [])
+      if (incoming.group === group) this.#missed?.delete(id);
+    this.#throttled.get(group)?.clear();
     this.#hide(group);
   }
 
@@ -188,27 +199,27 @@ export class Notifier {
     this.#timeouts.close();
   }
 
-  #hold(news: NotifiableMessage): void {
-    const { group, message } = news;
-    if (this.#held.get(group)?.set(message, news) !== undefined) return;
-    const held: Batch = new Map([[message, news]]);
+  #hold(incoming: NotifiableMessage): void {
+    const { group, message } = incoming;
+    if (this.#held.get(group)?.set(message, incoming) !== undefined) return;
+    const held: Batch = new Map([[message, incoming]]);
     this.#held.set(group, held);
-    this.#timeouts.after(holdMs, () => {
+    this.#timeouts.after(HOLD_MS, () => {
       if (this.#held.get(group) !== held) return;
       this.#held.delete(group);
-      const since = this.#paused.get(group);
-      if (since === undefined) this.#announce(group, held);
-      else for (const [id, each] of held) since.set(id, each);
+      const queued = this.#throttled.get(group);
+      if (queued === undefined) this.#showAndThrottle(group, held);
+      else for (const [id, each] of held) queued.set(id, each);
     });
   }
 
-  #announce(group: GroupRef, batch: Batch): void {
+  #showAndThrottle(group: GroupRef, batch: Batch): void {
     this.#show(group, batch);
-    const since: Batch = new Map();
-    this.#paused.set(group, since);
-    this.#timeouts.after(pauseMs, () => {
-      this.#paused.delete(group);
-      if (since.size > 0) this.#announce(group, since);
+    const queued: Batch = new Map();
+    this.#throttled.set(group, queued);
+    this.#timeouts.after(THROTTLE_MS, () => {
+      this.#throttled.delete(group);
+      if (queued.size > 0) this.#showAndThrottle(group, queued);
     });
   }
 
@@ -218,7 +229,7 @@ export class Notifier {
     if (missed === null) return;
     const { size } = missed;
     if (size > before) {
-      this.#timeouts.after(calmMs, () => this.#summarise(size));
+      this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(size));
       return;
     }
     this.#missed = null;
@@ -251,7 +262,7 @@ export class Notifier {
     if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
     const { previews } = this.#options.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
-    const words = bidiIsolate(plainOwnText(truncateToLength(text, previewLength)).trim());
+    const words = bidiIsolate(plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim());
     return { title, body: author === '' ? words : `${sanitizeLine(author)}: ${words}` };
   }
 }

@@ -71,14 +71,17 @@ import { UserCommands } from './user-commands.ts';
 import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
 import { StatusPollThrottle } from './window/status-throttle.ts';
 
-export interface OpenGroupOptions {
+export interface GroupSessionOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
   readonly store: SettingsStore;
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
-  readonly notifier: Pick<Notifier, 'close' | 'correct' | 'hear' | 'letIn' | 'seen' | 'turned'>;
+  readonly notifier: Pick<
+    Notifier,
+    'close' | 'onCorrection' | 'onMessage' | 'onAdmitted' | 'onRead' | 'onListNotice'
+  >;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** Emits an event to the windows. */
@@ -90,22 +93,22 @@ export interface OpenGroupOptions {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class OpenGroup implements GroupAnswers {
+export class GroupSession implements GroupAnswers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;
   readonly marks: GroupMarks;
   readonly readMarkSync: ReadMarkSync;
   readonly presences: PresenceTracker;
-  readonly sharing: TraceSharing;
+  readonly traceSharing: TraceSharing;
   readonly mailbox: GroupMailbox;
-  readonly #options: OpenGroupOptions;
+  readonly #options: GroupSessionOptions;
   #status: PeerStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
 
-  constructor(ref: GroupRef, options: OpenGroupOptions) {
+  constructor(ref: GroupRef, options: GroupSessionOptions) {
     this.ref = ref;
     this.#options = options;
     this.opener = this.#createOpener();
@@ -116,7 +119,7 @@ export class OpenGroup implements GroupAnswers {
       onRead: () => {
         this.presences.read();
         this.readMarkSync.onReadHere();
-        options.notifier.seen(ref);
+        options.notifier.onRead(ref);
         options.changed();
       },
     });
@@ -125,7 +128,7 @@ export class OpenGroup implements GroupAnswers {
       emit: options.emit,
       changed: options.changed,
       markAllRead: () => {
-        const seq = this.#conversation?.now.seq;
+        const seq = this.#conversation?.allTopics.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
@@ -136,9 +139,9 @@ export class OpenGroup implements GroupAnswers {
       show: (presence) => this.#openPeer()?.sendPresence(presence),
       changed: () => this.#emitPresence(),
       known: this.#record()?.people ?? {},
-      remember: (people) => options.store.note(ref, { people }),
+      remember: (people) => options.store.updateGroupLater(ref, { people }),
     });
-    this.sharing = new TraceSharing({
+    this.traceSharing = new TraceSharing({
       isAllowed: () => options.store.settings().shareProtocol,
       changed: () => this.#emitPresence(),
     });
@@ -166,7 +169,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   get #presence(): PresenceView {
-    return { ...this.presences.view, seenBy: this.sharing.seenBy };
+    return { ...this.presences.view, seenBy: this.traceSharing.seenBy };
   }
 
   #emitPresence(): void {
@@ -184,8 +187,8 @@ export class OpenGroup implements GroupAnswers {
     if (this.phase.kind !== 'open' || this.hasMembershipEnded || this.hasConnectedPeer)
       return false;
     if (usesMailbox(this.#status)) return false;
-    const isShut = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
-    return !isShut && (this.commands?.getInvites() ?? []).length > 0;
+    const isUnreachable = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
+    return !isUnreachable && (this.commands?.getInvites() ?? []).length > 0;
   }
 
   /** Whether the mailbox can deliver the user's messages to some other member. */
@@ -200,9 +203,9 @@ export class OpenGroup implements GroupAnswers {
     const conversation = this.#conversation;
     if (status === undefined || conversation === null) return 0;
     if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
-    const { now, waiting } = conversation;
+    const { allTopics, pending } = conversation;
     const people = Object.values(this.#record()?.people ?? {});
-    return countUnreplicated({ status, waiting, rows: now.rows, people });
+    return countUnreplicated({ status, pending, rows: allTopics.rows, people });
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
@@ -237,12 +240,12 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Counts the unread messages now, so that the next snapshot is right about them. */
-  async count(): Promise<void> {
-    await this.#conversation?.count();
+  async recountUnread(): Promise<void> {
+    await this.#conversation?.recountUnread();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
-  view(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
+  snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#conversation : null;
     const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
@@ -251,7 +254,7 @@ export class OpenGroup implements GroupAnswers {
       phase: this.phase,
       status: isOpen ? this.#status : null,
       conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
-      waiting: conversation?.waiting ?? [],
+      pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
       compared: this.#record()?.compared ?? [],
@@ -265,7 +268,7 @@ export class OpenGroup implements GroupAnswers {
     return this.#status?.groupId ?? null;
   }
 
-  goOn({ how }: GroupArgs<'goOn'>): Promise<Result<null, FormError>> {
+  forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     return this.opener.fork(how);
   }
 
@@ -284,11 +287,11 @@ export class OpenGroup implements GroupAnswers {
 
   /** Makes the peer reachable from where the friends are (local network or internet), and keeps existing routes. */
   #openTo(friends: InviteReach): Promise<Result<null, FormError>> {
-    const isShut =
+    const isUnreachable =
       friends === 'elsewhere'
         ? this.#status?.anywhere === 'off'
         : this.phase.kind === 'open' && isLoopbackHost(this.phase.self);
-    if (!isShut) return Promise.resolve(ok(null));
+    if (!isUnreachable) return Promise.resolve(ok(null));
     return friends === 'elsewhere' ? this.reachAnywhere({ isOn: true }) : this.listenEverywhere();
   }
 
@@ -307,7 +310,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   notePartnerLeft(): void {
-    this.#options.store.note(this.ref, { hasPartnerLeft: true });
+    this.#options.store.updateGroupLater(this.ref, { hasPartnerLeft: true });
     this.#options.store.flush();
     if (this.status !== null) this.#onStatus(this.status);
   }
@@ -324,11 +327,11 @@ export class OpenGroup implements GroupAnswers {
 
   setColours(colours: ChatColours): void {
     if (isDeepEqual(colours, this.#record()?.colours)) return;
-    this.#options.store.note(this.ref, { colours });
+    this.#options.store.updateGroupLater(this.ref, { colours });
     this.#options.changed();
   }
 
-  #reading(): TopicReadState {
+  #topicReadState(): TopicReadState {
     const { muted = [], readIn = {} } = this.#record() ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
   }
@@ -357,7 +360,7 @@ export class OpenGroup implements GroupAnswers {
       send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
-        if (unread === 0) notifier.seen(this.ref, 'elsewhere');
+        if (unread === 0) notifier.onRead(this.ref, 'elsewhere');
         emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
@@ -368,14 +371,15 @@ export class OpenGroup implements GroupAnswers {
     const presence = {
       readTo: () => this.presences.readTo,
       readHere: () => this.#record()?.readTo ?? 0,
-      seen: (who: PeerKey, does: Presence) => {
-        if (does.kind === 'has-read') this.readMarkSync.onReceipt(who, does.seq);
-        if (does.kind === 'looks' || does.kind === 'shows') this.sharing.seen(who, does);
-        else this.presences.seen(who, does);
+      seen: (who: PeerKey, frame: Presence) => {
+        if (frame.kind === 'has-read') this.readMarkSync.onReceipt(who, frame.seq);
+        if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
+          this.traceSharing.receive(who, frame);
+        else this.presences.receive(who, frame);
       },
     };
     const listener: GroupOpenerListener = {
-      onStarted: (peer) => this.sharing.attach(peer),
+      onStarted: (peer) => this.traceSharing.attach(peer),
       onForked: (after) => this.readState.rewindTo(after),
       onReady: (attempt, peer, { group, key, person }, onFailed) => {
         const known = { group: bytesOfHex(group), self: person ?? key, onFailed };
@@ -385,13 +389,13 @@ export class OpenGroup implements GroupAnswers {
           conversation,
           group,
           site,
-          confirmSafetyNumber: (compared) => store.note(this.ref, { compared }),
+          confirmSafetyNumber: (compared) => store.updateGroupLater(this.ref, { compared }),
         });
         return { conversation, commands };
       },
       onOpened: ({ opening }, peer, hasWaited) => {
         this.#onStatus(peer.status());
-        if (hasWaited) notifier.letIn(this.ref, inviteGroupName(opening.invite));
+        if (hasWaited) notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
       },
       onFinal: (attempt, entries) => this.#onFinal(attempt, entries),
       onEvent: (event) => this.#onEvent(event),
@@ -497,14 +501,14 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
-  #noteOrdered(news: Parameters<PresenceTracker['noteHeld']>[1]): void {
+  #noteOrdered(held: Parameters<PresenceTracker['noteHeld']>[1]): void {
     // The last reported status may still name the previous leader.
     const status = this.#openPeer()?.status();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
-    if (news.seq !== undefined && !status.established) return;
+    if (held.seq !== undefined && !status.established) return;
     const leader = holderOf(status, status.leader);
-    if (leader) this.presences.noteHeld(leader.key, news);
+    if (leader) this.presences.noteHeld(leader.key, held);
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
@@ -514,34 +518,34 @@ export class OpenGroup implements GroupAnswers {
     this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
-  #notify({ isAside, isMention, isMissed, message, ...line }: UnreadMessage): void {
-    const said = newestMessageOf(line, this.#status);
+  #notify({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {
+    const summary = newestMessageOf(line, this.#status);
     const record = this.#record();
-    if (said === null || record === null) return;
+    if (summary === null || record === null) return;
     this.marks.onReceived({ isMention });
-    this.#options.notifier.hear({
+    this.#options.notifier.onMessage({
       ...notificationFieldsOf(record),
       message,
-      author: said.author,
+      author: summary.author,
       by: line.author,
-      text: said.text,
+      text: summary.text,
       isMention,
       isMissed,
-      ...(isAside && { isAside }),
-      ...(this.readMarkSync.hasConnectedDevice && { ringsElsewhere: true }),
+      ...(isInOtherTopic && { isInOtherTopic }),
+      ...(this.readMarkSync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
     });
   }
 
-  #onListNotice(turn: ListNotice): void {
+  #onListNotice(notice: ListNotice): void {
     const record = this.#record();
-    if (record !== null) this.#options.notifier.turned(notificationFieldsOf(record), turn);
-    this.#options.emit({ kind: 'list-turned', payload: turn });
+    if (record !== null) this.#options.notifier.onListNotice(notificationFieldsOf(record), notice);
+    this.#options.emit({ kind: 'list-turned', payload: notice });
   }
 
-  #onActivity(said: Pick<PendingMessage, 'sentAt'> | null): void {
+  #onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
-    const activeAt = Math.min(said?.sentAt ?? 0, Date.now());
-    if (said !== null) this.#options.store.note(this.ref, { activeAt });
+    const activeAt = Math.min(newest?.sentAt ?? 0, Date.now());
+    if (newest !== null) this.#options.store.updateGroupLater(this.ref, { activeAt });
     this.#options.changed();
   }
 
@@ -550,14 +554,14 @@ export class OpenGroup implements GroupAnswers {
     const { changed, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
-    if (hasOtherTopics) void this.count();
+    if (hasOtherTopics) void this.recountUnread();
     this.#isBehind = isBehind(status);
     this.presences.updateOnline(status.peers, heardByOthers(status));
-    if (status.diverged) store.update(this.ref, { diverged: true });
+    if (status.diverged) store.updateGroupNow(this.ref, { diverged: true });
     const title = groupTitleOf(status);
     const name = ownMemberOf(status)?.name ?? null;
-    if (title !== null) store.note(this.ref, { title });
-    if (name !== null) store.note(this.ref, { name });
+    if (title !== null) store.updateGroupLater(this.ref, { title });
+    if (name !== null) store.updateGroupLater(this.ref, { name });
     if (this.phase.kind === 'open') {
       this.mailbox.onStatus(status);
       this.readMarkSync.onStatus(status);
@@ -572,7 +576,7 @@ export class OpenGroup implements GroupAnswers {
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
-  renewStatus(): void {
+  pollStatus(): void {
     const reported = this.#openPeer()?.status();
     const status = reported && this.withKnownDeparture(reported);
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
@@ -582,8 +586,8 @@ export class OpenGroup implements GroupAnswers {
   #clocksOf(node: GroupPeer): Clocks {
     const { ahead, now } = node.clocks;
     const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
-    const clocks = Object.fromEntries(known.filter(([, wrong]) => wrong !== 0));
-    this.#options.store.note(this.ref, { clocks });
+    const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));
+    this.#options.store.updateGroupLater(this.ref, { clocks });
     return { now, ahead: Object.fromEntries(known) };
   }
 
@@ -597,7 +601,7 @@ export class OpenGroup implements GroupAnswers {
       ...known,
       views,
       folder: store.folderOf(this.ref),
-      isCut: attempt.opening.goOn !== undefined,
+      wasTruncated: attempt.opening.fork !== undefined,
       commit: peer.status().commit,
       readTo: this.#record()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
@@ -612,28 +616,28 @@ export class OpenGroup implements GroupAnswers {
       read: async (from) => {
         const node = await peer.whenRunning();
         const packed = await node.history.packedEntries(from);
-        return { packed, decided: node.decidedFrom(from), clocks: this.#clocksOf(node) };
+        return { packed, decided: node.decisionsFrom(from), clocks: this.#clocksOf(node) };
       },
       clocks: () => this.#clocksOf(peer.last),
-      changed: (change) => {
+      onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.emit({ kind: 'rows-changed', payload: change });
         this.#onActivity(this.#conversation?.newest ?? null);
       },
-      counted: () => {
+      onCounted: () => {
         this.readMarkSync.onCounted(() => this.#conversation?.unreadCount.count ?? 0);
         changed();
       },
-      heard: (message) => this.#notify(message),
-      turned: (turn) => this.#onListNotice(turn),
-      reading: () => this.#reading(),
+      onUnread: (message) => this.#notify(message),
+      onListNotice: (notice) => this.#onListNotice(notice),
+      topicReadState: () => this.#topicReadState(),
       isAdmin: (who) =>
         peer
           .status()
           .members.some(
             ({ admin, key }) => admin === true && personOf(key, peer.status().members) === who,
           ),
-      corrected: (correction) => notifier.correct(this.ref, correction),
+      onCorrection: (correction) => notifier.onCorrection(this.ref, correction),
     });
   }
 }

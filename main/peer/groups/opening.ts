@@ -36,7 +36,7 @@ export interface OpenParams extends JoinRoute {
   /** The person or address shown on the joining screen. */
   readonly target: string;
   /** A fork to apply before opening. */
-  readonly goOn?: ForkRequest;
+  readonly fork?: ForkRequest;
 }
 
 /** Overrides for reopening a stored group. */
@@ -46,7 +46,7 @@ export interface ReopenOverrides extends Partial<Pick<Identity, 'name' | 'host' 
   /** Whether the peer is reachable over the internet. */
   readonly anywhere?: boolean;
   /** Forks the group without some of its members. */
-  readonly goOn?: ForkRequest;
+  readonly fork?: ForkRequest;
 }
 
 const alone = { seeds: [], invite: null, code: null, groupName: null } as const;
@@ -92,7 +92,7 @@ export function resumeJoinParams(join: JoinRecord): OpenParams {
 /** Reopens a stored group with its stored values, except for the overrides. */
 export function reopenParams(
   record: GroupRecord,
-  { seeds = [], anywhere, goOn, ...asked }: ReopenOverrides = {},
+  { seeds = [], anywhere, fork, ...asked }: ReopenOverrides = {},
 ): OpenParams {
   const { host, id } = record;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
@@ -105,7 +105,7 @@ export function reopenParams(
     identity,
     hasChosenId: false,
     target: t.joining.yourGroup,
-    ...(goOn && { goOn }),
+    ...(fork && { fork }),
   };
 }
 

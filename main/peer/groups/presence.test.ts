@@ -21,19 +21,15 @@ test('continuous typing and reading are throttled, and the last frame has the fi
     remember: () => undefined,
   });
   for (let time = 0; time < 6_000; time += 100) {
-    presences.typed(false);
+    presences.onTyping(false);
     readTo += 1;
     presences.read();
     vi.advanceTimersByTime(100);
   }
-  presences.typed(true);
+  presences.onTyping(true);
   vi.advanceTimersByTime(1_000);
-  const writing = shown.filter(({ kind }) => kind === 'writing');
-  expect(writing.map((one) => one.kind === 'writing' && one.isWriting)).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  const writing = shown.filter(({ kind }) => kind === 'typing');
+  expect(writing.map((one) => one.kind === 'typing' && one.isTyping)).toEqual([true, true, false]);
   expect(shown.length - writing.length).toBeLessThanOrEqual(8);
   expect(shown.findLast(({ kind }) => kind === 'has-read')).toEqual({
     kind: 'has-read',
@@ -50,7 +46,7 @@ test('a typing indicator expires if its stop frame is lost', () => {
     known: {},
     remember: () => undefined,
   });
-  presences.seen('ben', { kind: 'writing', isWriting: true });
+  presences.receive('ben', { kind: 'typing', isTyping: true });
   expect(presences.view.writing).toEqual(['ben']);
   vi.advanceTimersByTime(6_000);
   expect(presences.view.writing).toEqual([]);
@@ -69,7 +65,7 @@ test('the last-seen state of offline members is persisted', () => {
     });
   const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
   const presences = start();
-  presences.seen('ben', { kind: 'has-read', seq: 6 });
+  presences.receive('ben', { kind: 'has-read', seq: 6 });
   presences.updateOnline([ben]);
   vi.advanceTimersByTime(60_000);
   presences.noteLeaving([ben]);

@@ -47,7 +47,7 @@ export class PresenceTracker {
   readonly #people: Map<PeerKey, LastKnownMember>;
   #here: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
-  #heard: readonly PeerKey[] = [];
+  #online: readonly PeerKey[] = [];
   #sentReadTo: Seq = 0;
   #receiptSentAt = -Infinity;
   #timer: Timer | null = null;
@@ -89,23 +89,23 @@ export class PresenceTracker {
   }
 
   /** Handles a member's presence frame. */
-  seen(who: PeerKey, presence: Presence): void {
+  receive(who: PeerKey, presence: Presence): void {
     if (presence.kind === 'has-read') {
       this.#note(who, { readTo: presence.seq });
       this.#options.remember(Object.fromEntries(this.#people));
       this.#options.changed();
       return;
     }
-    if (presence.kind !== 'writing') return;
+    if (presence.kind !== 'typing') return;
     const timer = this.#typing.get(who);
     clearTimeout(timer);
-    if (presence.isWriting) {
-      const stop = (): void => this.seen(who, { kind: 'writing', isWriting: false });
+    if (presence.isTyping) {
+      const stop = (): void => this.receive(who, { kind: 'typing', isTyping: false });
       this.#typing.set(who, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
     } else {
       this.#typing.delete(who);
     }
-    if ((timer === undefined) === presence.isWriting) this.#options.changed();
+    if ((timer === undefined) === presence.isTyping) this.#options.changed();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
@@ -123,8 +123,8 @@ export class PresenceTracker {
     }
     const heard = [...this.#here, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
-    this.noteAlive([...this.#heard, ...heard]);
-    this.#heard = heard;
+    this.noteAlive([...this.#online, ...heard]);
+    this.#online = heard;
     this.#options.remember(Object.fromEntries(this.#people));
     if (gone.length > 0) this.#options.changed();
   }
@@ -145,8 +145,8 @@ export class PresenceTracker {
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  noteHeld(who: PeerKey, news: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
-    const { ids = [], seq = 0 } = news;
+  noteHeld(who: PeerKey, held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
+    const { ids = [], seq = 0 } = held;
     const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
     if (fresh.length === 0 && seq <= storedTo) return;
@@ -158,18 +158,18 @@ export class PresenceTracker {
     this.#options.changed();
   }
 
-  #note(who: PeerKey, news: Partial<LastKnownMember>): void {
-    this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...news });
+  #note(who: PeerKey, held: Partial<LastKnownMember>): void {
+    this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
   }
 
   /** Call when the user types or empties the composer. */
-  typed(isEmpty: boolean): void {
+  onTyping(isEmpty: boolean): void {
     const now = performance.now();
     const sentAt = this.#typingSentAt;
     if (isEmpty ? sentAt === null : sentAt !== null && now - sentAt < TYPING_REFRESH_MS) return;
     this.#typingSentAt = isEmpty ? null : now;
     if (this.#options.settings().showWriting) {
-      this.#options.show({ kind: 'writing', isWriting: !isEmpty });
+      this.#options.show({ kind: 'typing', isTyping: !isEmpty });
     }
   }
 
@@ -180,7 +180,7 @@ export class PresenceTracker {
   }
 
   /** Applies changed settings. */
-  renew(): void {
+  applySettings(): void {
     this.#sendReadReceipt();
     this.#options.changed();
   }

@@ -13,7 +13,7 @@ import type { Answered } from '../view/view-messages.ts';
 import type { ReadMarks } from './devices/device-note.ts';
 
 export interface ReadStateOptions {
-  readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'note'>;
+  readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'updateGroupLater'>;
   /** Null while the group is not open. */
   readonly conversation: () => Conversation | null;
   /** True while the group is being reopened and the renderer still shows the previous conversation. */
@@ -53,10 +53,13 @@ export class ReadState implements ReadStateAnswers {
     this.#conversation?.markRead(seq);
     const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
-    for (const { author, id } of this.#conversation?.waiting ?? []) newest.set(author, id);
+    for (const { author, id } of this.#conversation?.pending ?? []) newest.set(author, id);
     const known = this.#record()?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#options.store.note(this.#ref, { readTo, ...((readPending ?? known) && { readPending }) });
+    this.#options.store.updateGroupLater(this.#ref, {
+      readTo,
+      ...((readPending ?? known) && { readPending }),
+    });
     this.#options.onRead();
     return null;
   }
@@ -76,7 +79,7 @@ export class ReadState implements ReadStateAnswers {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
-    this.#options.store.note(this.#ref, raised);
+    this.#options.store.updateGroupLater(this.#ref, raised);
     this.#conversation?.markReadElsewhere(raised.readTo, raised.readPending);
     return true;
   }
@@ -86,30 +89,32 @@ export class ReadState implements ReadStateAnswers {
    * offline, and only it knows which messages it has shown.
    */
   noteAnswer({ sentAt, seq }: Answered): void {
-    this.#options.store.note(this.#ref, { answer: { sentAt, seq } });
+    this.#options.store.updateGroupLater(this.#ref, { answer: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#conversation;
     if (conversation === null) return;
-    this.#options.store.note(this.#ref, { readIn: { ...this.#record()?.readIn, [topic]: seq } });
+    this.#options.store.updateGroupLater(this.#ref, {
+      readIn: { ...this.#record()?.readIn, [topic]: seq },
+    });
     conversation.markReadIn(topic);
-    await conversation.count();
+    await conversation.recountUnread();
     const isAllRead =
       conversation.unreadCount.count + Object.keys(conversation.unreadIn).length === 0;
     if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
   }
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#options.store.note(this.#ref, { topic: topic ?? undefined });
+    this.#options.store.updateGroupLater(this.#ref, { topic: topic ?? undefined });
     await this.#conversation?.show(topic);
     return null;
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
     this.#options.store.muteTopic(this.#ref, topic, isMuted);
-    await this.#conversation?.count();
+    await this.#conversation?.recountUnread();
     return null;
   }
 
@@ -117,11 +122,13 @@ export class ReadState implements ReadStateAnswers {
   rewindTo(after: Seq): void {
     const { answer, readIn = {}, readTo = null } = this.#record() ?? {};
     if (answer !== undefined && answer.seq > after) this.noteAnswer({ ...answer, seq: after });
-    if (readTo !== null && readTo > after) this.#options.store.note(this.#ref, { readTo: after });
+    if (readTo !== null && readTo > after)
+      this.#options.store.updateGroupLater(this.#ref, { readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#options.store.note(this.#ref, { readIn: Object.fromEntries(kept) });
+    if (kept.length > 0)
+      this.#options.store.updateGroupLater(this.#ref, { readIn: Object.fromEntries(kept) });
   }
 
   #record(): GroupRecord | null {

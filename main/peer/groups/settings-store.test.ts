@@ -83,9 +83,9 @@ test('reopening a group does not duplicate it', () => {
 test('updates to a group survive a restart, and a crash loses only the newest', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));
-  groups.note('a', { readTo: 7, title: 'Ben and Cleo' });
+  groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, log).group('a')).toEqual(record('a', 1));
-  groups.update('a', { diverged: true });
+  groups.updateGroupNow('a', { diverged: true });
   groups.setMute('a', { announced: 'off' });
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, announced: 'off' };
   expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });

@@ -25,9 +25,9 @@ import type {
 export type GroupChange = Partial<Omit<GroupRecord, 'ref' | 'group'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
-const writeDelayMs = 250;
-/** The write delay for {@link SettingsStore.note}, which may be called with every message. */
-const noteDelayMs = 10_000;
+const WRITE_DELAY_MS = 250;
+/** The write delay for {@link SettingsStore.updateGroupLater}, which may be called with every message. */
+const LAZY_WRITE_DELAY_MS = 10_000;
 
 /** The settings of one data root. It must be the only writer of their file. */
 export class SettingsStore {
@@ -141,21 +141,21 @@ export class SettingsStore {
   }
 
   /** Updates a known group, with a delayed write: a crash may lose the change. */
-  note(ref: GroupRef, note: GroupChange): void {
+  updateGroupLater(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
-    if (known === null || isDeepEqual({ ...known, ...note }, known)) return;
-    this.#change({ groups: [...this.#others(ref), { ...known, ...note }] }, noteDelayMs);
+    if (known === null || isDeepEqual({ ...known, ...change }, known)) return;
+    this.#change({ groups: [...this.#others(ref), { ...known, ...change }] }, LAZY_WRITE_DELAY_MS);
   }
 
   /** Updates a known group. Writes synchronously. */
-  update(ref: GroupRef, change: GroupChange): void {
+  updateGroupNow(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
     if (known !== null) this.rememberGroup({ ...known, ...change });
   }
 
   /** Replaces a group's level and its timed mute. Writes synchronously. */
   setMute(ref: GroupRef, { announced, mutedUntil }: Mute): void {
-    this.update(ref, { announced, mutedUntil });
+    this.updateGroupNow(ref, { announced, mutedUntil });
   }
 
   /** The saved messages of all groups, in the order of saving. */
@@ -170,12 +170,12 @@ export class SettingsStore {
 
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
     const others = this.group(ref)?.muted?.filter((id) => id !== topic) ?? [];
-    this.update(ref, { muted: isMuted ? [...others, topic] : others });
+    this.updateGroupNow(ref, { muted: isMuted ? [...others, topic] : others });
   }
 
   /** Stores where a group's invitees are. */
   setInviteReach(ref: GroupRef, friends: InviteReach): void {
-    this.update(ref, { friends });
+    this.updateGroupNow(ref, { friends });
   }
 
   saveSettings(settings: Settings): void {
@@ -251,7 +251,7 @@ export class SettingsStore {
     writeSettingsBackup(this.#root, this.#now, this.#log);
   }
 
-  #change(part: Partial<SettingsContent>, delayMs = writeDelayMs): void {
+  #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
     this.#now = { ...this.#now, ...part };
     this.#writeDue.within(delayMs);
   }

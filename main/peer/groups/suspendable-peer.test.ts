@@ -117,7 +117,7 @@ async function openPeerHandle(
     notes: NO_NOTES,
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
-    decidedFrom: () => NOTHING_DECIDED,
+    decisionsFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,
     status: () => status,
@@ -217,10 +217,10 @@ test('after sleep and wake events during a leave, the last one determines the st
 test('a peer that was opened with a fork does not fork again after a sleep', async () => {
   const forks: unknown[] = [];
   const peers = new SuspendablePeers((given, tell) => {
-    forks.push(given.goOn);
+    forks.push(given.fork);
     return openPeerHandle(given, tell);
   });
-  await peers.openPeerHandle({ ...options, goOn: { kind: 'alone' } }, () => undefined);
+  await peers.openPeerHandle({ ...options, fork: { kind: 'alone' } }, () => undefined);
   await peers.rest();
   await peers.wake();
   expect(forks).toEqual([{ kind: 'alone' }, undefined]);

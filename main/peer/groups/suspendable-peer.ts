@@ -37,7 +37,7 @@ export class SuspendablePeers {
     const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
     // A fork happens once, and the name may have changed since. Port 0 means the stored port, or a free one if that is in use.
-    const { goOn: _, ...lasting } = options;
+    const { fork: _, ...lasting } = options;
     const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,

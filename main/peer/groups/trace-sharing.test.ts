@@ -29,14 +29,15 @@ function pair() {
   for (const [at, app] of apps.entries()) {
     const other = 1 - at;
     app.attach({
-      sendPresence: (presence) => apps[other]?.seen(keys[at] as PeerKey, presence as TracePresence),
+      sendPresence: (presence) =>
+        apps[other]?.receive(keys[at] as PeerKey, presence as TracePresence),
       status: () => ({
         ...statusAt(0),
         peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],
       }),
-      watch: (witness) => {
-        witnesses[at] = witness;
-        witness?.([{ at: 0, peer: at + 1, kind: 'thaws' }]);
+      watch: (onTrace) => {
+        witnesses[at] = onTrace;
+        onTrace?.([{ at: 0, peer: at + 1, kind: 'thaws' }]);
       },
     });
   }
@@ -60,7 +61,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   expect([seen, ben.seenBy]).toEqual([[[1, 'thaws']], []]);
 
   allowed[1] = true;
-  ben.renew();
+  ben.applySettings();
   write(1, 'hello');
   vi.advanceTimersByTime(1_000);
   expect(seen.slice(1)).toEqual([
@@ -71,7 +72,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
 
   // After a silence, the inspector learns that Ben has stopped sharing.
   allowed[1] = false;
-  ben.renew();
+  ben.applySettings();
   vi.advanceTimersByTime(3_000);
   expect(seen.at(-1)).toEqual([2, 'hushes']);
   ada.watch(null);
@@ -89,7 +90,8 @@ test('a member that sends too many events, or future ones, cannot exhaust memory
   });
   const fact = { at: 1e15, peer: 2, kind: 'writes', id: '1', text: 'x'.repeat(250_000) };
   const facts = JSON.stringify([fact]);
-  for (let i = 0; i < 400; i++) ada.seen('ben', { kind: 'shows', at: monotonicNow(), facts });
+  for (let i = 0; i < 400; i++)
+    ada.receive('ben', { kind: 'trace-events', at: monotonicNow(), facts });
   expect(latest).toBeLessThanOrEqual(monotonicNow());
   expect(letters).toBeLessThan(70_000_000);
   ada.watch(null);

@@ -89,29 +89,29 @@ export class TraceSharing {
   }
 
   /** Applies changed settings. */
-  renew(): void {
+  applySettings(): void {
     this.#watch('members');
     this.#options.changed();
   }
 
   /** Handles a member's subscription or batch of events. */
-  seen(who: PeerKey, look: TracePresence): void {
-    if (look.kind === 'shows') this.#onBatch(who, look);
-    else this.#onSubscription(who, look.isLooking);
+  receive(who: PeerKey, frame: TracePresence): void {
+    if (frame.kind === 'trace-events') this.#onBatch(who, frame);
+    else this.#onSubscription(who, frame.isSubscribed);
   }
 
-  #subscribe(isLooking: boolean): void {
-    this.#peer?.sendPresence({ kind: 'looks', isLooking });
+  #subscribe(isSubscribed: boolean): void {
+    this.#peer?.sendPresence({ kind: 'trace-subscribe', isSubscribed });
   }
 
-  #onSubscription(who: PeerKey, isLooking: boolean): void {
+  #onSubscription(who: PeerKey, isSubscribed: boolean): void {
     const timer = this.#members.get(who);
     clearTimeout(timer);
-    if (isLooking) {
+    if (isSubscribed) {
       const stop = (): void => this.#onSubscription(who, false);
       this.#members.set(who, runtime.unref(setTimeout(stop, SUBSCRIPTION_MS)));
     } else this.#members.delete(who);
-    if ((timer === undefined) !== isLooking) return;
+    if ((timer === undefined) !== isSubscribed) return;
     this.#watch('members');
     this.#options.changed();
   }
@@ -153,7 +153,7 @@ export class TraceSharing {
     const facts = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
       if (this.#members.has(key))
-        peer.sendPresence({ kind: 'shows', at: monotonicNow(), facts }, id);
+        peer.sendPresence({ kind: 'trace-events', at: monotonicNow(), facts }, id);
     }
   }
 
@@ -161,7 +161,7 @@ export class TraceSharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #onBatch(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'shows' }>): void {
+  #onBatch(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'trace-events' }>): void {
     const id = this.#idOf(who);
     if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
     this.#receivedChars += facts.length;

@@ -21,7 +21,7 @@ function final(seq: number, sentAt: number): Row {
 /** Ben went offline at time 100, with everything up to sequence number 10. */
 const known: ReplicationState = {
   status: { ...statusAt(10), members: [...statusAt(10).members, ben] },
-  waiting: [],
+  pending: [],
   rows: [],
   people: [{ at: 100, storedTo: 10, readTo: 0 }],
 };
@@ -29,27 +29,27 @@ const here: PeerView = { ...ben, connected: true, suspected: false, phi: 0, rttM
 
 test.each<[string, Partial<ReplicationState>, number]>([
   ['nothing was written', {}, 0],
-  ['written after everybody had left', { waiting: [said(101), said(102)] }, 2],
-  ['written while Ben was here, and not final yet', { waiting: [said(99)] }, 0],
-  ['from somebody else', { waiting: [said(101, ben.key)] }, 0],
+  ['written after everybody had left', { pending: [said(101), said(102)] }, 2],
+  ['written while Ben was here, and not final yet', { pending: [said(99)] }, 0],
+  ['from somebody else', { pending: [said(101, ben.key)] }, 0],
   [
     'an emoji below a message',
     {
-      waiting: [
+      pending: [
         { ...said(101), said: { kind: 'reaction', message: 'm1', emoji: '👍', isOn: true } },
       ],
     },
     0,
   ],
   ['final here alone', { rows: [final(10, 99), final(11, 99), final(12, 101)] }, 1],
-  ['Ben is here', { waiting: [said(101)], status: { ...known.status, peers: [here] } }, 0],
-  ['nobody else is in the group', { waiting: [said(101)], status: statusAt(10) }, 0],
+  ['Ben is here', { pending: [said(101)], status: { ...known.status, peers: [here] } }, 0],
+  ['nobody else is in the group', { pending: [said(101)], status: statusAt(10) }, 0],
   [
     'nothing comes or goes here any more',
-    { waiting: [said(101)], status: { ...known.status, diverged: true } },
+    { pending: [said(101)], status: { ...known.status, diverged: true } },
     0,
   ],
-  ['nobody was ever met', { waiting: [said(101)], people: [] }, 0],
+  ['nobody was ever met', { pending: [said(101)], people: [] }, 0],
 ])('%s', (_, part, count) => {
   expect(countUnreplicated({ ...known, ...part })).toBe(count);
 });

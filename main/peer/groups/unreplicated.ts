@@ -7,7 +7,7 @@ import type { LastKnownMember } from './settings-schema.ts';
 /** The state of an open group. */
 export interface ReplicationState {
   readonly status: PeerStatus;
-  readonly waiting: readonly PendingMessage[];
+  readonly pending: readonly PendingMessage[];
   /** The newest final rows. In a group of two, one member can make messages final that the other one lacks. */
   readonly rows: readonly Row[];
   /** The other members' state when they were last online. */
@@ -24,7 +24,7 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
 }
 
 /** Messages written while another peer was connected count as replicated. */
-export function countUnreplicated({ people, rows, status, waiting }: ReplicationState): number {
+export function countUnreplicated({ people, rows, status, pending }: ReplicationState): number {
   const { key: self, peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
   const partedAt = Math.max(0, ...people.map(({ at }) => at));
@@ -33,6 +33,6 @@ export function countUnreplicated({ people, rows, status, waiting }: Replication
   if (partedAt === 0) return 0;
   const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>
     author === self && sentAt > partedAt;
-  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(waiting).rows];
+  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(pending).rows];
   return open.filter((row) => row.kind === 'text' && isNew(row)).length;
 }

@@ -25,7 +25,7 @@ import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
-import { localised, refusal } from './window/error-text.ts';
+import { localised, notReady } from './window/error-text.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -100,8 +100,8 @@ export class UserCommands implements UserCommandAnswers {
     return compared;
   }
 
-  loadRows(asked: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
-    return this.#options.conversation.ask({ kind: 'rows', ...asked });
+  loadRows(query: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#options.conversation.ask({ kind: 'rows', ...query });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
@@ -114,9 +114,9 @@ export class UserCommands implements UserCommandAnswers {
 
   /** A message's attachment; null if it has none. */
   async fileOf(message: MessageId): Promise<Attachment | null> {
-    const waiting = this.#options.conversation.waiting.find(({ id }) => id === message)?.said;
-    const said = waiting ?? (await this.findMessages({ messages: [message] }))[0];
-    return (said?.kind === 'text' ? said.file : undefined) ?? null;
+    const pending = this.#options.conversation.pending.find(({ id }) => id === message)?.said;
+    const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
+    return (content?.kind === 'text' ? content.file : undefined) ?? null;
   }
 
   getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
@@ -130,15 +130,15 @@ export class UserCommands implements UserCommandAnswers {
     return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
   }
 
-  search(question: GroupArgs<'search'>): Promise<Answer<'search'>> {
+  search(query: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, peer } = this.#options;
     const { members, topics = [] } = peer.status();
-    const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.waiting)];
-    return conversation.ask({ kind: 'search', ...question, names, topics, hiders });
+    const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.pending)];
+    return conversation.ask({ kind: 'search', ...query, names, topics, hiders });
   }
 
-  findPlace(asked: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
-    return this.#options.conversation.ask({ kind: 'place', ...asked });
+  findPlace(query: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
+    return this.#options.conversation.ask({ kind: 'place', ...query });
   }
 
   /** An export source over the final messages and the pending ones. */
@@ -148,7 +148,7 @@ export class UserCommands implements UserCommandAnswers {
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, group, peer } = this.#options;
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
-    if (!(await conversation.ask(all)).isComplete) return refusal(t.errors.notRead);
+    if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
     const status = peer.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
@@ -158,20 +158,20 @@ export class UserCommands implements UserCommandAnswers {
       onRead,
       topics,
       names: displayNamesOf(members),
-      places: conversation.now.places,
+      places: conversation.allTopics.places,
       readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.files.whole(message)),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };
-    return ok(withPending(source, conversation.waiting));
+    return ok(withPending(source, conversation.pending));
   }
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async run<Value>(
-    ask: (peer: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+    command: (peer: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return localised(await ask(await this.#options.peer.whenRunning()));
+    return localised(await command(await this.#options.peer.whenRunning()));
   }
 }

@@ -11,7 +11,7 @@ import type { DeviceOptions } from './devices/device-options.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
-import type { OpenGroup } from './open-group.ts';
+import type { GroupSession } from './open-group.ts';
 import type { GroupPeer } from './peer-handle.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
@@ -83,7 +83,7 @@ export class UserState implements GroupListener {
    * Leaves a group for good. The departure record reaches only online members, so notes inform the user's other devices
    * and a direct chat's partner.
    */
-  async leave(group: OpenGroup): Promise<void> {
+  async leave(group: GroupSession): Promise<void> {
     const isChat = group.status?.direct !== undefined;
     const notes = [
       this.devices.announceLeaving(group.ref),
@@ -124,13 +124,13 @@ export class UserState implements GroupListener {
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
-  renew(): void {
-    this.devices.renew();
+  resumeServing(): void {
+    this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery]) if (loaded?.isWaiting) loaded.repair();
   }
 
   /** Removes the card of a group that has refused a device link. */
-  onRefused(group: OpenGroup): void {
+  onRefused(group: GroupSession): void {
     const { refusal } = group.opener;
     const link = refusal?.deviceLink ?? null;
     if (refusal === null || link === null) return;

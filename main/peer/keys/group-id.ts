@@ -45,7 +45,7 @@ export interface GroupRoots {
   readonly founder: PeerKey;
   readonly salt: Uint8Array;
   /** Null for a group that was never forked. */
-  readonly branch: GroupFork | null;
+  readonly fork: GroupFork | null;
 }
 
 export interface Group {
@@ -59,7 +59,7 @@ export interface Group {
 export function createGroup(founder: PeerKey, isChat = false): Group {
   const salt = secureRandomBytes(SALT_BYTES);
   if (isChat) salt.set(CHAT_MARK);
-  return groupOf({ founder, salt, branch: null });
+  return groupOf({ founder, salt, fork: null });
 }
 
 /** Whether the group was founded as a direct chat. Its id commits to that, so no other group can pass for one. */
@@ -69,24 +69,24 @@ export function isChatRoots({ salt }: GroupRoots): boolean {
 
 /** Derives a group's ids from its roots. */
 export function groupOf(roots: GroupRoots): Group {
-  const { branch, founder, salt } = roots;
+  const { fork, founder, salt } = roots;
   const name = encodeUtf8('lockstep group\0');
   const first = concatBytes(name, bytesOfHex(founder), salt);
   const origin = sha256(first).slice(0, GROUP_ID_BYTES);
-  if (branch === null) return { id: origin, origin, roots };
-  const next = concatBytes(name, origin, encodeBranch(branch));
+  if (fork === null) return { id: origin, origin, roots };
+  const next = concatBytes(name, origin, encodeFork(fork));
   return { id: sha256(next).slice(0, GROUP_ID_BYTES), origin, roots };
 }
 
 /** The group's current id, as a later fork records it. */
-export function formerIdOf({ id, roots: { branch, founder } }: Group): FormerGroupId {
-  return branch === null ? { id, from: 1, by: founder } : { id, from: branch.from, by: branch.by };
+export function formerIdOf({ id, roots: { fork, founder } }: Group): FormerGroupId {
+  return fork === null ? { id, from: 1, by: founder } : { id, from: fork.from, by: fork.by };
 }
 
 /** All fork points in the group's history, in log order. */
-export function forkPointsOf({ branch }: GroupRoots): readonly ForkPoint[] {
-  if (branch === null) return [];
-  const all = [...branch.former.slice(1), branch];
+export function forkPointsOf({ fork }: GroupRoots): readonly ForkPoint[] {
+  if (fork === null) return [];
+  const all = [...fork.former.slice(1), fork];
   // A member whose log was shorter may have forked at an earlier entry, which discards the later fork points.
   return all.filter(({ from }, i) => all.slice(i + 1).every((later) => later.from > from));
 }
@@ -112,11 +112,11 @@ export function forkSignedBytes({
   return w.take();
 }
 
-function encodeBranch(branch: GroupFork): Uint8Array {
-  return concatBytes(forkSignedBytes(branch), branch.signature);
+function encodeFork(fork: GroupFork): Uint8Array {
+  return concatBytes(forkSignedBytes(fork), fork.signature);
 }
 
-function readBranch(r: ByteReader): GroupFork {
+function readFork(r: ByteReader): GroupFork {
   const [from, hash] = [r.u53(), r.bytes(DIGEST_BYTES)];
   const count = r.u8();
   const former: FormerGroupId[] = [];
@@ -126,20 +126,20 @@ function readBranch(r: ByteReader): GroupFork {
   return { from, hash, former, by: r.key(), signature: r.bytes(SIGNATURE_BYTES) };
 }
 
-export function encodeRoots({ branch, founder, salt }: GroupRoots): Uint8Array {
+export function encodeRoots({ fork, founder, salt }: GroupRoots): Uint8Array {
   const w = new ByteWriter();
   w.key(founder);
   w.bytes(salt);
-  w.u8(branch === null ? 0 : 1);
-  if (branch !== null) w.bytes(encodeBranch(branch));
+  w.u8(fork === null ? 0 : 1);
+  if (fork !== null) w.bytes(encodeFork(fork));
   return w.take();
 }
 
 /** Reads what {@link encodeRoots} has written, and leaves any following bytes. */
 export function readRoots(r: ByteReader): GroupRoots {
   const [founder, salt] = [r.key(), r.bytes(SALT_BYTES)];
-  if (!r.flag()) return { founder, salt, branch: null };
-  return { founder, salt, branch: readBranch(r) };
+  if (!r.flag()) return { founder, salt, fork: null };
+  return { founder, salt, fork: readFork(r) };
 }
 
 /** Null if the bytes are malformed. */

@@ -26,7 +26,7 @@ function act(author: string, type: number, content: Uint8Array): Message {
 }
 
 function isShown(closing: Partial<InviteClosureProof>, isSigned = (): boolean => true): boolean {
-  const whole = { roots: testGroup.roots, acts: [], entries: [], ...closing };
+  const whole = { roots: testGroup.roots, records: [], entries: [], ...closing };
   return verifyClosureProof(held, encodeClosureProof(whole), isSigned);
 }
 
@@ -47,11 +47,11 @@ test.each<[string, readonly Message[], boolean]>([
   ['another one was taken back', [act(maker.publicKey, REVOCATION, encodeKey(keyOf(7)))], false],
   ['an admin was appointed', [appointment], false],
   ['nothing', [], false],
-])('%s', (_what, acts, isTrue) => {
-  expect(isShown({ acts })).toBe(isTrue);
-  expect(isShown({ acts }, () => false)).toBe(false);
+])('%s', (_what, records, isTrue) => {
+  expect(isShown({ records })).toBe(isTrue);
+  expect(isShown({ records }, () => false)).toBe(false);
   const { roots } = createGroup(founder.publicKey);
-  expect(isShown({ acts, roots })).toBe(false);
+  expect(isShown({ records, roots })).toBe(false);
 });
 
 test('an invite is exhausted by as many distinct, signed uses as it allows', () => {

@@ -29,7 +29,7 @@ export interface InviteClosureProof {
    * Membership records. The last one revokes the invite, or removes or retires its creator; those before it link devices and
    * appoint its author as an admin, starting from the founder.
    */
-  readonly acts: readonly Message[];
+  readonly records: readonly Message[];
   /** The uses that have exhausted it. */
   readonly entries: readonly InviteUse[];
 }
@@ -41,11 +41,11 @@ export interface HeldInvite {
   readonly group: Uint8Array | null;
 }
 
-export function encodeClosureProof({ acts, entries, roots }: InviteClosureProof): Uint8Array {
+export function encodeClosureProof({ records, entries, roots }: InviteClosureProof): Uint8Array {
   const w = new ByteWriter();
   w.bytes(encodeRoots(roots));
-  w.u8(acts.length > 0 ? 1 : 0);
-  if (acts.length > 0) writeMessages(w, acts);
+  w.u8(records.length > 0 ? 1 : 0);
+  if (records.length > 0) writeMessages(w, records);
   w.u16(entries.length);
   for (const { signature, who } of entries) {
     w.key(who);
@@ -57,26 +57,26 @@ export function encodeClosureProof({ acts, entries, roots }: InviteClosureProof)
 function decodeClosing(bytes: Uint8Array): InviteClosureProof | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);
-  const acts = r.flag() ? readMessages(r) : [];
+  const records = r.flag() ? readMessages(r) : [];
   const count = r.count(r.u16(), KEY_BYTES + SIGNATURE_BYTES);
   const entries: InviteUse[] = [];
   while (entries.length < count && r.error === null) {
     entries.push({ who: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
   }
   r.end();
-  return r.error === null ? { roots, acts, entries } : null;
+  return r.error === null ? { roots, records, entries } : null;
 }
 
 /** Whether `message` is signed by its author, in the group with this origin id. */
-export type IsSigned = (origin: Uint8Array, message: Message) => boolean;
+export type IsSignedInGroup = (origin: Uint8Array, message: Message) => boolean;
 
 /** Whether the evidence in `shown` proves that the invite is no longer valid. */
 export function verifyClosureProof(
   held: HeldInvite,
-  shown: Uint8Array,
-  isSigned: IsSigned,
+  evidence: Uint8Array,
+  isSigned: IsSignedInGroup,
 ): boolean {
-  const closing = decodeClosing(shown);
+  const closing = decodeClosing(evidence);
   if (closing === null) return false;
   return isUsedUp(held, closing.entries) || isEnded(held, closing, isSigned);
 }
@@ -90,30 +90,33 @@ function isUsedUp({ invite }: HeldInvite, entries: readonly InviteUse[]): boolea
 
 function isEnded(
   { group, invite }: HeldInvite,
-  { acts, roots }: InviteClosureProof,
-  isSigned: IsSigned,
+  { records, roots }: InviteClosureProof,
+  isSigned: IsSignedInGroup,
 ) {
   const { id, origin } = groupOf(roots);
   const isItsGroup = group !== null && (bytesEqual(group, id) || bytesEqual(group, origin));
-  if (!isItsGroup || !acts.every((act) => isSigned(origin, act))) return false;
+  if (!isItsGroup || !records.every((act) => isSigned(origin, act))) return false;
   const admins = new Set<PersonKey>([roots.founder]);
   const owners = new Map<PeerKey, PersonKey>();
   const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;
-  for (const { author, body } of acts) {
-    const said = payloadOf(body);
-    if (said.kind === 'admission') {
-      if (said.invite.device === undefined || !verifyAdmission(said, verifySignature)) return false;
-      owners.set(said.who, personOf(said.invite.maker));
+  for (const { author, body } of records) {
+    const payload = payloadOf(body);
+    if (payload.kind === 'admission') {
+      if (payload.invite.device === undefined || !verifyAdmission(payload, verifySignature))
+        return false;
+      owners.set(payload.who, personOf(payload.invite.maker));
       continue;
     }
     const isByAdmin = admins.has(personOf(author));
     const ends =
-      (said.kind === 'revocation' && said.invite === invite.key) ||
-      (said.kind === 'retirement' && said.who === invite.maker && invite.device !== 'recovery');
+      (payload.kind === 'revocation' && payload.invite === invite.key) ||
+      (payload.kind === 'retirement' &&
+        payload.who === invite.maker &&
+        invite.device !== 'recovery');
     if (ends) return isByAdmin || personOf(author) === personOf(invite.maker);
     if (!isByAdmin) return false;
-    if (said.kind === 'removal' && personOf(said.who) === personOf(invite.maker)) return true;
-    if (said.kind === 'appointment' && said.isAdmin) admins.add(personOf(said.who));
+    if (payload.kind === 'removal' && personOf(payload.who) === personOf(invite.maker)) return true;
+    if (payload.kind === 'appointment' && payload.isAdmin) admins.add(personOf(payload.who));
   }
   return false;
 }

@@ -199,7 +199,7 @@ export class MailReader {
       // A record is bound to the history and not to the fork, so it vouches only for what comes before it in the log.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
-      return isFinal && payload.seq >= (group.current?.roots.branch?.from ?? 0)
+      return isFinal && payload.seq >= (group.current?.roots.fork?.from ?? 0)
         ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
         : [];
     });

@@ -40,7 +40,7 @@ export class MailRoster {
   /** Whether `key` is another member's browser, and those are forbidden. */
   isShutOut(key: PeerKey): boolean {
     const { group, members } = this.#deps;
-    return group.objectionToLearner(key) !== null && key !== group.self && members.isLearner(key);
+    return group.refusalForLearner(key) !== null && key !== group.self && members.isLearner(key);
   }
 
   get hasShutOut(): boolean {

@@ -444,7 +444,7 @@ export class MailService {
         encodeMailKeys(signedMailKeys(this.#keys, network.member)),
       );
     }
-    if (group.current?.roots.branch?.by === group.self && !state.data.hasAnnouncedFork)
+    if (group.current?.roots.fork?.by === group.self && !state.data.hasAnnouncedFork)
       Object.assign(state.data, { hasAnnouncedFork: true, receipt: 'due' });
     const strangers = roster.others
       .map(({ member }) => member)

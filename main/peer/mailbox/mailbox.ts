@@ -34,7 +34,7 @@ import { CHECKPOINT, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
-import { badCommand } from '../node/commands/outbox.ts';
+import { badCommandAsync } from '../node/commands/outbox.ts';
 import { uncommittedOf } from '../node/history.ts';
 import type { MailboxOptions } from '../node/peer-options.ts';
 import { votersIn } from '../node/runtime/status.ts';
@@ -91,11 +91,11 @@ export class Mailbox {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
     if (group.roster?.mayChooseRelays(group.self) !== true)
-      return badCommand('only admins can choose the relays of the mailbox');
+      return badCommandAsync('only admins can choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
-      return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
+      return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))
-      return badCommand('a relay’s address is like wss://relay.example.org, in lower case');
+      return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), ref);
   }
 

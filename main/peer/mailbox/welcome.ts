@@ -114,7 +114,7 @@ async function membershipRecords(
     latest.delete(slot);
     latest.set(slot, record);
   };
-  for await (const entries of history.all('acts', commit)) entries.forEach(take);
+  for await (const entries of history.all('control-records', commit)) entries.forEach(take);
   pending.forEach(take);
   const chains = [who, group.self].flatMap((key) => roster.admissionChainOf(key) ?? []);
   const needed = new Set([

@@ -32,8 +32,8 @@ import {
   type Allocate,
   chainedLength,
   SIGNATURE_BYTES,
-  STEP_BYTES,
-  STEPS_MAX,
+  SIBLING_HASH_BYTES,
+  MERKLE_DEPTH_MAX,
 } from '../../../shared/record/record.ts';
 import { FRAME_BYTES_MAX } from './limits.ts';
 import { chainHash, DerivedEntry } from '../record/verification.ts';
@@ -47,7 +47,10 @@ const IN_FULL = 0x80;
 const PART_BOUNDS = [
   1,
   4,
-  ...Array.from({ length: STEPS_MAX + 1 }, (_, step) => 4 + SIGNATURE_BYTES + step * STEP_BYTES),
+  ...Array.from(
+    { length: MERKLE_DEPTH_MAX + 1 },
+    (_, step) => 4 + SIGNATURE_BYTES + step * SIBLING_HASH_BYTES,
+  ),
 ];
 const PARTS = PART_BOUNDS.length - 1;
 /** Parts that every record has. */

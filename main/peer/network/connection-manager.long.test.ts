@@ -23,7 +23,7 @@ import {
   FRAME_COSTS_BYTES,
   FRAMES_AT_ONCE,
   HANDSHAKE_MS,
-  NEWCOMERS_BYTES_A_SECOND,
+  STRANGERS_BYTES_PER_SECOND,
   SEND_BUFFER_BYTES_MAX,
   SILENT_MS,
   HANDSHAKES_AT_ONCE_PER_SOURCE,
@@ -512,11 +512,11 @@ test('the liveness check is skipped for a process that keeps closing its connect
 
 test('reading from a peer that has never been a voter is throttled', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  const peer = await listening({ id: 1, isNewcomer: true });
+  const peer = await listening({ id: 1, isStranger: true });
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
   // Two seconds of budget. No pause follows the last read.
-  const frames = (2 * NEWCOMERS_BYTES_A_SECOND) / FRAME_COSTS_BYTES;
+  const frames = (2 * STRANGERS_BYTES_PER_SECOND) / FRAME_COSTS_BYTES;
   for (let i = 0; i < frames; i++) flooder.send(numbered(i));
   // One second of fake time, with far more turns of the event loop than the sockets need for all frames.
   for (let ms = 0; ms < 1_000; ms++) {
@@ -529,7 +529,7 @@ test('reading from a peer that has never been a voter is throttled', async () =>
 });
 
 test('small frames from a throttled peer are processed in bounded batches', async () => {
-  const peer = await listening({ id: 1, isNewcomer: true });
+  const peer = await listening({ id: 1, isStranger: true });
   const flooder = await raw(peer, { id: 9 });
   expect(await flooder.join()).toBe('up');
   const frames = Array.from({ length: 10 * FRAMES_AT_ONCE }, () =>

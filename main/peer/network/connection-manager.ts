@@ -213,9 +213,9 @@ class ConnectionManager implements Connections {
   queuedBytes(to: PeerId): number {
     const connection = this.#links.get(to)?.connection;
     if (connection === undefined) return 0;
-    const way = connection.route();
+    const route = connection.route();
     // The bytes of a relayed connection also queue on the connection to the relay.
-    const relay = way.kind === 'passed' ? this.#links.get(way.by)?.connection : undefined;
+    const relay = route.kind === 'passed' ? this.#links.get(route.by)?.connection : undefined;
     return connection.queuedBytes + (relay?.queuedBytes ?? 0);
   }
 
@@ -244,16 +244,16 @@ class ConnectionManager implements Connections {
 
   indirectConnections(): readonly IndirectConnection[] {
     return [...this.#links.values()].flatMap(({ connection, peer }) => {
-      const way = connection.route();
-      return way.kind === 'direct' ? [] : { to: peer.id, through: this.#relayOf(way) };
+      const route = connection.route();
+      return route.kind === 'direct' ? [] : { to: peer.id, through: this.#relayOf(route) };
     });
   }
 
   /** The connected peer that relays this route; null if none does. A DHT relay is identified by its DHT key. */
-  #relayOf(way: Route): PeerId | null {
-    if (way.kind === 'passed') return way.by;
-    if (way.kind !== 'relayed') return null;
-    const holds = (address: Address): boolean => dhtKeyOf(address) === way.key;
+  #relayOf(route: Route): PeerId | null {
+    if (route.kind === 'passed') return route.by;
+    if (route.kind !== 'relayed') return null;
+    const holds = (address: Address): boolean => dhtKeyOf(address) === route.key;
     const links = [...this.#links.values()];
     return links.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null;
   }
@@ -542,12 +542,12 @@ class ConnectionManager implements Connections {
 
   /** Throttles a peer that has never been a voter: returns how long to pause reading from it, milliseconds. */
   #throttle(connection: Connection, traffic: ReadTraffic): number {
-    const { isNewcomer } = this.#options;
+    const { isStranger } = this.#options;
     const link = this.#links.get(connection.hello?.id ?? 0);
-    if (link?.connection !== connection || !isNewcomer(link.peer.key)) return 0;
-    let newcomers = 0;
-    for (const { peer } of this.#links.values()) if (isNewcomer(peer.key)) newcomers++;
-    return link.part.use(traffic, newcomers, performance.now());
+    if (link?.connection !== connection || !isStranger(link.peer.key)) return 0;
+    let strangers = 0;
+    for (const { peer } of this.#links.values()) if (isStranger(peer.key)) strangers++;
+    return link.part.use(traffic, strangers, performance.now());
   }
 
   #replace(link: EstablishedConnection, why: string): void {

@@ -40,7 +40,7 @@ export interface TestPeerOptions {
   readonly judge?: ConnectionsOptions['authorise'];
   readonly hasVote?: ConnectionsOptions['hasVote'];
   /** Treats all other peers as if they had never been voters. */
-  readonly isNewcomer?: boolean;
+  readonly isStranger?: boolean;
   readonly mayReach?: boolean;
   readonly secret?: Uint8Array;
   readonly features?: ConnectionsOptions['features'];
@@ -77,7 +77,7 @@ export class TestPeer {
       credentials: () => {
         const roots = options.group?.roots;
         if (roots === undefined) return { kind: 'caller', signature: new Uint8Array(64) };
-        return { kind: 'member', roots, seq: 0, way: [] };
+        return { kind: 'member', roots, seq: 0, inviteChain: [] };
       },
       forkRefusalFor: () => ({ code: 'NOT_INVITED', message: 'another group' }),
       authorise: options.judge ?? (() => Promise.resolve(null)),
@@ -85,7 +85,7 @@ export class TestPeer {
       promised: () => ({ number: options.id, leader: options.id }),
       admit: options.admit ?? (() => null),
       hasVote: options.hasVote ?? (() => false),
-      isNewcomer: () => options.isNewcomer === true,
+      isStranger: () => options.isStranger === true,
       mayReach: () => options.mayReach !== false,
       host: '127.0.0.1',
       port: options.port ?? 0,

@@ -175,7 +175,7 @@ export interface ConnectionsOptions {
   /** Whether a peer is in the newest voter set. Decides between two identities that claim one id. */
   readonly hasVote: (key: PeerKey) => boolean;
   /** Whether a peer has never been a voter; reading from such peers is throttled. Called at each read. */
-  readonly isNewcomer: (key: PeerKey) => boolean;
+  readonly isStranger: (key: PeerKey) => boolean;
   /** False if `member` reports that it can't reach `to`; then it is not asked to relay. */
   readonly mayReach: (member: PeerId, to: PeerId) => boolean;
   /** Interface to listen on; `0.0.0.0` and `::` mean all. */

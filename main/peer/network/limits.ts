@@ -99,7 +99,7 @@ export const TRACKED_SOURCES_MAX = 10_000;
  * Bytes a second that this peer reads from all peers together that have never been voters: up to a tenth of one core.
  * An honest one sends a few kilobytes a second.
  */
-export const NEWCOMERS_BYTES_A_SECOND = 2 * 1024 * 1024;
+export const STRANGERS_BYTES_PER_SECOND = 2 * 1024 * 1024;
 
 /** Weight of a frame in that budget, bytes: the fixed cost of handling one. */
 export const FRAME_COSTS_BYTES = 1024;

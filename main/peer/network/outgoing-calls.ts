@@ -193,7 +193,7 @@ export class OutboundConnections {
       if (isClosing() || links.has(id)) return;
       const { connection, peer } = link;
       if (links.get(peer.id) !== link || connection.isRelayed) continue;
-      if (!options.isNewcomer(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
+      if (!options.isStranger(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
     }
   }
 

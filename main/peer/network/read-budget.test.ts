@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { NEWCOMERS_BYTES_A_SECOND } from './limits.ts';
+import { STRANGERS_BYTES_PER_SECOND } from './limits.ts';
 import { ReadBudgetShare } from './read-budget.ts';
 
-const second = NEWCOMERS_BYTES_A_SECOND;
+const second = STRANGERS_BYTES_PER_SECOND;
 const nothing = { reads: 0, bytes: 0, frames: 0, sentBytes: 0 };
 
 test('a peer that sends little is never paused', () => {

@@ -4,7 +4,7 @@
  */
 import {
   FRAME_COSTS_BYTES,
-  NEWCOMERS_BYTES_A_SECOND,
+  STRANGERS_BYTES_PER_SECOND,
   READ_COSTS_BYTES,
   READ_PAUSE_MS_MIN,
   SENT_COSTS,
@@ -23,11 +23,11 @@ export class ReadBudgetShare {
   /** The time up to which its share is used up; monotonic milliseconds. */
   #until = 0;
 
-  /** Charges traffic; `newcomers` connections share the budget. Returns how long to pause reading, milliseconds. */
-  use({ reads, bytes, frames, sentBytes }: ReadTraffic, newcomers: number, now: number): number {
+  /** Charges traffic; `strangers` connections share the budget. Returns how long to pause reading, milliseconds. */
+  use({ reads, bytes, frames, sentBytes }: ReadTraffic, strangers: number, now: number): number {
     const work = reads * READ_COSTS_BYTES + frames * FRAME_COSTS_BYTES;
     const costs = bytes + work + sentBytes * SENT_COSTS;
-    const perSecond = NEWCOMERS_BYTES_A_SECOND / newcomers;
+    const perSecond = STRANGERS_BYTES_PER_SECOND / strangers;
     this.#until = Math.max(this.#until, now) + (costs / perSecond) * 1_000;
     const rest = this.#until - now;
     return rest < READ_PAUSE_MS_MIN ? 0 : rest;

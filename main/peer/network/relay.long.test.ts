@@ -123,7 +123,7 @@ test('a relayed connection’s queued bytes include those queued for the relay',
 });
 
 test.each([
-  ['has never had a vote', { isNewcomer: true }],
+  ['has never had a vote', { isStranger: true }],
   ['says that it does not hear the other one', { mayReach: false }],
 ])('a peer that %s is not used as a relay', async (_why, options) => {
   const [one, , three] = await apart('127.0.0.1:9', options);

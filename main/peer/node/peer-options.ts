@@ -79,7 +79,7 @@ export interface PeerOptions {
   /** A group that this peer founds is a direct chat: see `isChatRoots`. */
   readonly isChat?: boolean;
   /** Forks the group before this peer starts: see fork.ts. */
-  readonly goOn?: ForkRequest;
+  readonly fork?: ForkRequest;
   readonly heartbeatMs?: number;
   readonly evictAfterMs?: number;
   readonly leadAfterMs?: number;

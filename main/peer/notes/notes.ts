@@ -8,7 +8,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { decodeRecord, NOTE } from '../../../shared/record/record.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
-import { badCommand, type Outbox } from '../node/commands/outbox.ts';
+import { badCommandAsync, type Outbox } from '../node/commands/outbox.ts';
 import { type History, uncommittedOf } from '../node/history.ts';
 import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
@@ -77,10 +77,10 @@ export class Notes {
     { to, boxes = [] }: NoteRecipients,
   ): Promise<SendOutcome> {
     if (content.length > NOTE_BYTES_MAX) {
-      return badCommand(`a note has at most ${NOTE_BYTES_MAX} bytes`);
+      return badCommandAsync(`a note has at most ${NOTE_BYTES_MAX} bytes`);
     }
     if (to.length + boxes.length > NOTE_RECIPIENTS_MAX) {
-      return badCommand(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
+      return badCommandAsync(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
     }
     const sealed = (await this.#sealer()).seal({ channel: CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {
@@ -148,7 +148,7 @@ export class Notes {
   }
 
   /** Called for each message that arrives; `seq` is null while it is pending. */
-  hear(message: Message, seq: Seq | null): void {
+  apply(message: Message, seq: Seq | null): void {
     if (message.body[0] !== NOTE) return;
     for (const subscriber of this.#subscribers) subscriber(message, seq);
   }

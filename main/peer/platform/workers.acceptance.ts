@@ -55,7 +55,7 @@ export function acceptWorkers(workers: Workers, newFolder: () => string): void {
       folder: newFolder(),
       group: new Uint8Array(16),
       self: '00'.repeat(32),
-      isCut: false,
+      wasTruncated: false,
     };
     port.post({ kind: 'open', view: 1, ...source });
     port.post({ kind: 'final', view: 1, upTo: 2 });

@@ -59,30 +59,30 @@ export class RecordWriter {
 
   #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
-    const drafts = records.map(({ type, content, salt }): UnsignedRecord => ({
+    const unsigned = records.map(({ type, content, salt }): UnsignedRecord => ({
       type,
       content,
       salt: salt ?? this.#salt(),
     }));
     const before = this.#last;
     const ids: MessageId[] = [];
-    const digests = drafts.map((draft, i) => {
+    const digests = unsigned.map((record, i) => {
       const { sentAt } = records[i] as RecordRequest;
-      const header = { group: this.#group, author, after: this.#last, sentAt };
-      const digest = digestOfUnsigned(sha256, header, draft);
+      const context = { group: this.#group, author, after: this.#last, sentAt };
+      const digest = digestOfUnsigned(sha256, context, record);
       this.#last = recordId(sentAt, digest);
       ids.push(this.#last);
       return digest;
     });
     const { root, paths } = buildMerkleTree(sha256, digests);
     const signature = this.#identity.sign(recordSignedBytes(root));
-    return drafts.map((draft, place) => {
-      const { sentAt } = records[place] as RecordRequest;
-      const id = ids[place] as MessageId;
-      const proof = { place, path: paths[place] as Uint8Array, signature };
+    return unsigned.map((record, leafIndex) => {
+      const { sentAt } = records[leafIndex] as RecordRequest;
+      const id = ids[leafIndex] as MessageId;
+      const proof = { leafIndex, path: paths[leafIndex] as Uint8Array, signature };
       // Pooled memory: for a short record it costs a tenth of an allocation of its own.
-      const body = encodeRecord(draft, proof, runtime.allocUnsafe);
-      return { kind: 'submit', id, after: ids[place - 1] ?? before, sentAt, body };
+      const body = encodeRecord(record, proof, runtime.allocUnsafe);
+      return { kind: 'submit', id, after: ids[leafIndex - 1] ?? before, sentAt, body };
     });
   }
 

@@ -31,14 +31,14 @@ const signature = new Uint8Array(64).fill(3);
 
 test('a record round-trips, and its text can be read in place', () => {
   const path = new Uint8Array(32).fill(4);
-  const bytes = encodeRecord(draft, { place: 2, path, signature });
-  expect(decodeRecord(bytes)).toEqual({ ...draft, proof: { place: 2, path, signature } });
+  const bytes = encodeRecord(draft, { leafIndex: 2, path, signature });
+  expect(decodeRecord(bytes)).toEqual({ ...draft, proof: { leafIndex: 2, path, signature } });
   expect(new TextDecoder().decode(textIn(bytes) ?? undefined)).toBe('hello');
   expect(bytes.length - draft.content.length).toBeLessThan(RECORD_OVERHEAD_MAX);
 });
 
 test('a truncated record is rejected', () => {
-  const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
+  const bytes = encodeRecord(draft, { leafIndex: 0, path: new Uint8Array(0), signature });
   expect(decodeRecord(bytes.subarray(0, 80))).toBeNull();
   expect(decodeRecord(new Uint8Array(0))).toBeNull();
   const steep = bytes.slice();
@@ -50,7 +50,7 @@ describe('an id', () => {
   const id = recordId(saying.sentAt, digestOfUnsigned(sha256, saying, draft));
 
   test('is the same for the draft and the encoded record', () => {
-    const bytes = encodeRecord(draft, { place: 0, path: new Uint8Array(0), signature });
+    const bytes = encodeRecord(draft, { leafIndex: 0, path: new Uint8Array(0), signature });
     expect(recordId(saying.sentAt, digestOf(sha256, saying, bytes) as Uint8Array)).toBe(id);
     expect(id).toMatch(/^01a3185c-5000-7/);
   });
@@ -75,9 +75,9 @@ test.each([1, 2, 3, 31, 32])('each Merkle proof in a batch of %d leads to the ro
   const digests = Array.from({ length: count }, (_, i) => sha256(new Uint8Array([i, i >> 8])));
   const { root, paths } = buildMerkleTree(sha256, digests);
   for (const [place, digest] of digests.entries()) {
-    const proof = { place, path: paths[place] as Uint8Array, signature };
+    const proof = { leafIndex: place, path: paths[place] as Uint8Array, signature };
     expect(merkleRootOf(sha256, digest, proof)).toEqual(root);
-    const wrong = merkleRootOf(sha256, digest, { ...proof, place: place ^ 1 });
+    const wrong = merkleRootOf(sha256, digest, { ...proof, leafIndex: place ^ 1 });
     if (count > 1) expect(wrong).not.toEqual(root);
   }
 });

@@ -115,16 +115,16 @@ export class RecordVerifier {
   }
 
   /**
-   * Whether every message in a frame passes {@link isIntact}. `waiting` looks up a pending message, which was verified
+   * Whether every message in a frame passes {@link isIntact}. `pending` looks up a pending message, which was verified
    * when it arrived: this peer's own messages come back with their sequence numbers, and comparing them is cheaper than
    * hashing.
    */
   areIntact(
     frame: ProtocolMessage,
-    waiting: (id: MessageId) => Message | undefined = () => undefined,
+    pending: (id: MessageId) => Message | undefined = () => undefined,
   ): boolean {
     const isTrue = (message: Message): boolean => {
-      const held = waiting(message.id);
+      const held = pending(message.id);
       return (held !== undefined && isSame(held, message)) || this.isIntact(message);
     };
     switch (frame.kind) {
@@ -206,10 +206,10 @@ export class RecordVerifier {
   #cached(name: string, verify: () => boolean): boolean {
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const isProven = verify();
+    const isSigned = verify();
     if (this.#known.size >= ROOTS_KEPT) this.#known.clear();
-    this.#known.set(name, isProven);
-    return isProven;
+    this.#known.set(name, isSigned);
+    return isSigned;
   }
 }
 

@@ -316,9 +316,9 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readActs, readEdits, readFiles, readNotes, readOne, readVoters } = this.#run;
+    const { readControlRecords, readEdits, readFiles, readNotes, readOne, readVoters } = this.#run;
     const rowsBy = (): IterableIterator<unknown> => {
-      if (only === 'acts') return readActs.iterate(from, to);
+      if (only === 'control-records') return readControlRecords.iterate(from, to);
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);
       if (only === 'notes') return readNotes.iterate(from, to);

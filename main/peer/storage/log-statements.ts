@@ -20,7 +20,7 @@ export interface LogStatements {
   readonly hasId: SqlStatement;
   readonly readOne: SqlStatement;
   readonly readVoters: SqlStatement;
-  readonly readActs: SqlStatement;
+  readonly readControlRecords: SqlStatement;
   readonly readFiles: SqlStatement;
   readonly readNotes: SqlStatement;
   readonly readEdits: SqlStatement;
@@ -62,7 +62,7 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     readVoters: db
       .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE kind = 1 AND seq BETWEEN ? AND ? ORDER BY seq`)
       .raw(),
-    readActs: db
+    readControlRecords: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_acts
          WHERE ${IS_ACT} AND seq BETWEEN ? AND ?

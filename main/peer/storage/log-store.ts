@@ -69,7 +69,7 @@ export interface EntryRange {
    */
   readonly only?:
     | 'voters'
-    | 'acts'
+    | 'control-records'
     | 'files'
     | 'notes'
     | { readonly editsBy: PeerKey }
@@ -110,7 +110,7 @@ export interface LogStore {
    * Switches the folder to a fork of its group (`membership/fork.ts`): resets the commit index to `keep`, then applies
    * `ops`. Atomic.
    */
-  readonly branch: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
+  readonly saveFork: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
   /** Queues the erasure of a deletion's target, without storing the deletion: it is for one that is detached, or by another device. */

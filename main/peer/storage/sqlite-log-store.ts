@@ -98,10 +98,10 @@ class SqliteLogStore implements LogStore {
             { kind: 'promise', epoch: first.epoch },
             { kind: 'append', entries: [first] },
           ];
-    await this.branch(group, null, ops);
+    await this.saveFork(group, null, ops);
   }
 
-  async branch(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
+  async saveFork(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
     const ops = packOps(changes);
     await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }

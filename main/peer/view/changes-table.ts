@@ -122,10 +122,12 @@ export class ChangesTable {
 function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageChange | null {
   const author = readKey(by, 0);
   if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
-  const said = body === null ? null : payloadIn(body);
+  const payload = body === null ? null : payloadIn(body);
   const isStored =
-    said?.kind === 'edit' || said?.kind === 'link-preview' || said?.kind === 'reduced-picture';
-  return isStored ? { ...said, author } : null;
+    payload?.kind === 'edit' ||
+    payload?.kind === 'link-preview' ||
+    payload?.kind === 'reduced-picture';
+  return isStored ? { ...payload, author } : null;
 }
 
 function prepare(db: SqlDatabase) {

@@ -28,9 +28,9 @@ test.each([0, 1, 2, 3])(
     const follower = new Projector(
       { folder, group, self: ben.key },
       {
-        wants: () => undefined,
+        requestEntries: () => undefined,
         changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
-        rebuilds: (why) => expect.unreachable(why),
+        onRebuild: (why) => expect.unreachable(why),
         failed: ({ message }) => expect.unreachable(message),
       },
     );

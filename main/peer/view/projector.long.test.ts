@@ -79,7 +79,7 @@ class Reader {
     this.follower = new Projector(
       { folder, group: GROUP, self: keyOf(2) },
       {
-        wants: (from) => {
+        requestEntries: (from) => {
           this.wanted.push(from);
           const entries = log().slice(from - 1, from - 1 + PIECE);
           this.#underWay += 1;
@@ -89,7 +89,7 @@ class Reader {
           });
         },
         changed: (change) => void this.changes.push(change),
-        rebuilds: (why) => void this.rebuilds.push(why),
+        onRebuild: (why) => void this.rebuilds.push(why),
         failed: (error) => {
           throw new Error(error.message);
         },

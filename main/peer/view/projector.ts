@@ -50,10 +50,10 @@ export interface ProjectorSource extends ViewSource {
 
 export interface ProjectorHandlers {
   /** Requests final entries from this seq on, to be passed to {@link Projector.take}. */
-  readonly wants: (from: Seq) => void;
+  readonly requestEntries: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */
-  readonly rebuilds: (why: string) => void;
+  readonly onRebuild: (why: string) => void;
   /** The rebuild failed too, and the projector has stopped. */
   readonly failed: (error: PeerError) => void;
 }
@@ -62,17 +62,17 @@ export class Projector {
   readonly #source: ProjectorSource;
   readonly #handlers: ProjectorHandlers;
   /** The view on disk; null before opening and after closing. */
-  #whole: ViewDatabase | null = null;
+  #onDisk: ViewDatabase | null = null;
   /** The newest messages, shown while the whole view is far behind. */
-  #newest: ViewDatabase | null = null;
+  #inMemory: ViewDatabase | null = null;
   /** The commit index; null until it is known. */
-  #final: Seq | null = null;
+  #commitIndex: Seq | null = null;
   /** The commit index at the projector's start. When these entries became final is unknown. */
-  #finalBefore: Seq = Infinity;
+  #commitIndexAtStart: Seq = Infinity;
   /** The view whose read request is in flight. */
   #reading: ViewDatabase | null = null;
   /** The commit index when that request was made. */
-  #finalAtRead: Seq = 0;
+  #commitIndexAtRead: Seq = 0;
   /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
   /** Rows up to this place were emitted, or skipped as too old. */
@@ -88,29 +88,29 @@ export class Projector {
   #hasRebuilt = false;
   #isIndexingScheduled = false;
   /** Set while background work rests. */
-  readonly #pause = new Alarm(() => this.#attempt(() => this.#advance()));
+  readonly #pause = new Alarm(() => this.#runOrRebuild(() => this.#advance()));
 
   constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
     this.#source = source;
     this.#handlers = handlers;
-    this.#attempt(() => {
-      if (source.isCut === true) removeView(source.folder);
+    this.#runOrRebuild(() => {
+      if (source.wasTruncated === true) removeView(source.folder);
       this.#open();
     });
   }
 
   /** Advances the commit index. */
   final(upTo: Seq): void {
-    if (this.#final === null) this.#finalBefore = upTo;
-    this.#final = Math.max(this.#final ?? 0, upTo);
-    this.#attempt(() => this.#advance());
+    if (this.#commitIndex === null) this.#commitIndexAtStart = upTo;
+    this.#commitIndex = Math.max(this.#commitIndex ?? 0, upTo);
+    this.#runOrRebuild(() => this.#advance());
   }
 
   /** Applies signed deletions that are not final yet. */
   erase(deletions: readonly Deletion[]): void {
     this.#deletions.add(deletions);
-    this.#attempt(() => {
-      for (const view of [this.#whole, this.#newest]) {
+    this.#runOrRebuild(() => {
+      for (const view of [this.#onDisk, this.#inMemory]) {
         const changed = view?.erase(deletions) ?? [];
         if (view !== null && view === this.#shown && changed.length > 0) this.#emit(view, changed);
       }
@@ -121,12 +121,12 @@ export class Projector {
   /** Applies the chunk of the log that the projector has requested. */
   take({ arrivals, clocks, decided, packed, readTo = 0 }: LogChunk): void {
     this.#readTo = readTo;
-    this.#attempt(() => {
+    this.#runOrRebuild(() => {
       const view = this.#reading;
       this.#reading = null;
       if (view === null) return;
       const before = view.seq;
-      const seen = { after: this.#finalBefore, at: Date.now(), clocks, arrivals };
+      const seen = { after: this.#commitIndexAtStart, at: Date.now(), clocks, arrivals };
       const entries = unpackEntries(packed);
       const taken = view.applyEntries(entries, seen, decided);
       if (taken === 'foreign') {
@@ -135,21 +135,21 @@ export class Projector {
       }
       const due = this.#deletions.about(entries, decided);
       const changed = due.length === 0 ? taken : [...new Set([...taken, ...view.erase(due)])];
-      if (view === this.#whole) this.#deletions.forgetFinal(entries, decided);
+      if (view === this.#onDisk) this.#deletions.forgetFinal(entries, decided);
       // No list notifications for entries that were final before this start.
-      const since = Math.max(before, this.#finalBefore);
-      const turns =
+      const since = Math.max(before, this.#commitIndexAtStart);
+      const notices =
         view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
-      if (view.seq > before) this.#show(view, changed, turns);
+      if (view.seq > before) this.#show(view, changed, notices);
       // If the log withheld entries that were final at the request, the next call of `final` retries.
-      if (view.seq > before || view.seq >= this.#finalAtRead) this.#advance();
+      if (view.seq > before || view.seq >= this.#commitIndexAtRead) this.#advance();
     });
   }
 
   answer(question: ViewQuery): ViewAnswers[ViewQuery['kind']] {
     let answer = emptyAnswerFor(question);
-    this.#attempt(() => {
-      const view = this.#newest ?? this.#whole;
+    this.#runOrRebuild(() => {
+      const view = this.#inMemory ?? this.#onDisk;
       if (view === null) return;
       answer = this.#query(view, question);
       if (question.kind === 'rows') this.#beginRest();
@@ -161,7 +161,7 @@ export class Projector {
 
   close(): void {
     try {
-      this.#whole?.close();
+      this.#onDisk?.close();
     } catch {
       // The next start resumes from the file's last commit, or rebuilds it.
     }
@@ -174,22 +174,22 @@ export class Projector {
   }
 
   #open(): void {
-    this.#whole = ViewDatabase.open(this.#source.folder, this.#source.group);
+    this.#onDisk = ViewDatabase.open(this.#source.folder, this.#source.group);
     this.#hasBegun = false;
-    this.#emit(this.#whole, []);
+    this.#emit(this.#onDisk, []);
     this.#advance();
   }
 
   /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
-    const [final, whole] = [this.#final, this.#whole];
+    const [final, whole] = [this.#commitIndex, this.#onDisk];
     if (final === null || whole === null || this.#reading !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
     if (isFirst && final - whole.seq > FAR_BEHIND) {
-      this.#newest = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
+      this.#inMemory = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
     }
-    const newest = this.#newest;
+    const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
     const isFull = newest === null || newest.places >= FAR_BEHIND;
     const next = !isFull && newest.seq < final ? newest : whole;
@@ -200,14 +200,14 @@ export class Projector {
     } else if (next.seq < final || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
       this.#reading = next;
-      this.#finalAtRead = final;
-      this.#handlers.wants(Math.max(1, next.seq));
+      this.#commitIndexAtRead = final;
+      this.#handlers.requestEntries(Math.max(1, next.seq));
     } else if (whole.index(INDEXED_AT_ONCE) || this.#verifySome(whole)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
       runtime.setImmediate(() => {
         this.#isIndexingScheduled = false;
-        this.#attempt(() => this.#advance());
+        this.#runOrRebuild(() => this.#advance());
       });
     } else {
       whole.commit();
@@ -221,27 +221,27 @@ export class Projector {
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
-  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[]): void {
-    const newest = this.#newest;
+  #show(view: ViewDatabase, changed: readonly Place[], notices: readonly ListNotice[]): void {
+    const newest = this.#inMemory;
     if (newest === null) {
-      this.#emit(view, changed, turns);
+      this.#emit(view, changed, notices);
     } else if (view === newest) {
       newest.index(Infinity);
-      this.#emit(newest, changed, turns);
+      this.#emit(newest, changed, notices);
     } else if (view.seq >= newest.seq) {
       newest.close();
-      this.#newest = null;
+      this.#inMemory = null;
       this.#emit(view, []);
     }
   }
 
   /** While the view is behind the commit index, new rows are only counted. */
-  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[] = []): void {
+  #emit(view: ViewDatabase, changed: readonly Place[], notices: readonly ListNotice[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
     const emitted = isFresh ? 0 : this.#emitted;
-    const isBehind = this.#final !== null && seq < this.#final;
+    const isBehind = this.#commitIndex !== null && seq < this.#commitIndex;
     const from = isBehind ? places + 1 : Math.max(emitted, places - EMITTED_ROWS_MAX) + 1;
     const skipped = isFresh ? null : this.#skippedBefore(view, from);
     this.#emitted = isBehind ? emitted : places;
@@ -249,7 +249,17 @@ export class Projector {
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
-    this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
+    this.#handlers.changed({
+      isFresh,
+      seq,
+      places,
+      end,
+      rows,
+      skipped,
+      newest,
+      turns: notices,
+      shown,
+    });
   }
 
   #skippedBefore(view: ViewDatabase, place: Place): ViewChange['skipped'] {
@@ -269,7 +279,7 @@ export class Projector {
         return question.topic === undefined ? place : view.countIn(question.topic, place) + 1;
       }
       case 'unread':
-        return view === this.#newest ? this.#unreadSince(question, view) : view.unread(question);
+        return view === this.#inMemory ? this.#unreadSince(question, view) : view.unread(question);
       case 'unread-in':
         return view.unreadIn(question.topics, question);
       case 'show':
@@ -285,7 +295,7 @@ export class Projector {
         return view.details(question.id);
       case 'search': {
         const { hits, isComplete } = view.search(question);
-        return { hits, isComplete: isComplete && view === this.#whole };
+        return { hits, isComplete: isComplete && view === this.#onDisk };
       }
       default:
         return assertNever(question, 'question');
@@ -305,7 +315,7 @@ export class Projector {
   }
 
   /** After any error of SQLite or the disk, the view is rebuilt, but only once. */
-  #attempt(work: () => void): void {
+  #runOrRebuild(work: () => void): void {
     try {
       work();
     } catch (error) {
@@ -322,17 +332,17 @@ export class Projector {
       return;
     }
     this.#hasRebuilt = true;
-    this.#handlers.rebuilds(why);
-    this.#attempt(() => {
+    this.#handlers.onRebuild(why);
+    this.#runOrRebuild(() => {
       removeView(this.#source.folder);
       this.#open();
     });
   }
 
   #end(): void {
-    for (const view of [this.#newest, this.#whole]) view?.abandon();
-    this.#newest = null;
-    this.#whole = null;
+    for (const view of [this.#inMemory, this.#onDisk]) view?.abandon();
+    this.#inMemory = null;
+    this.#onDisk = null;
     this.#reading = null;
     this.#shown = null;
     this.#pause.clear();

@@ -135,7 +135,11 @@ export function bodyOf(record: Uint8Array): Uint8Array {
 }
 
 const NO_SALT = new Uint8Array(SALT_BYTES);
-const NO_PROOF = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
+const NO_PROOF = {
+  leafIndex: 0,
+  path: new Uint8Array(0),
+  signature: new Uint8Array(SIGNATURE_BYTES),
+};
 
 /** Decodes the result of {@link bodyOf}. */
 export function payloadIn(body: Uint8Array): Payload {
@@ -148,20 +152,20 @@ export function textOf(body: Uint8Array): string {
   // Fast path: nearly all bodies are plain texts, and there may be a million of them.
   const text = body[0] === TEXT ? decodeUtf8(body.subarray(1)) : null;
   if (text !== null) return text;
-  const said = payloadIn(body);
-  return said.kind === 'text' || said.kind === 'edit' ? said.text : '';
+  const payload = payloadIn(body);
+  return payload.kind === 'text' || payload.kind === 'edit' ? payload.text : '';
 }
 
 /** The file or the list attached to a message. */
 export function attachmentsInBody(body: Uint8Array): Pick<Text, 'file' | 'list'> {
-  const said = body[0] === FILE || body[0] === LIST ? payloadIn(body) : null;
-  return said?.kind === 'text' ? said : {};
+  const payload = body[0] === FILE || body[0] === LIST ? payloadIn(body) : null;
+  return payload?.kind === 'text' ? payload : {};
 }
 
 /** The preview in a link-preview record. */
 export function previewOf(body: Uint8Array): LinkPreview | undefined {
-  const said = payloadIn(body);
-  return said.kind === 'link-preview' ? said.preview : undefined;
+  const payload = payloadIn(body);
+  return payload.kind === 'link-preview' ? payload.preview : undefined;
 }
 
 export function idBytes(id: MessageId): Uint8Array {

@@ -28,7 +28,7 @@ export interface ViewSource {
   /** The local user. */
   readonly self: PersonKey;
   /** The log was truncated since this view was last open, so its rows may be of another history. */
-  readonly isCut?: boolean | undefined;
+  readonly wasTruncated?: boolean | undefined;
 }
 
 /** A chunk of final entries, with the context that the fold needs. */

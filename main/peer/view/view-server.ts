@@ -15,9 +15,9 @@ export function serveViews(
 ): void {
   const projectors = new Map<number, Projector>();
   const handlersOf = (view: number): ProjectorHandlers => ({
-    wants: (from) => post({ kind: 'wants', view, from }),
+    requestEntries: (from) => post({ kind: 'wants', view, from }),
     changed: (change) => post({ kind: 'changed', view, change }),
-    rebuilds: (why) => post({ kind: 'rebuilds', view, why }),
+    onRebuild: (why) => post({ kind: 'rebuilds', view, why }),
     failed: (error) => post({ kind: 'failed', view, error }),
   });
   listen((request) => {

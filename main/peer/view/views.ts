@@ -48,8 +48,8 @@ export class ViewClient {
     this.#numbers += 1;
     const view = this.#numbers;
     this.#open.set(view, options);
-    const { folder, group, isCut, self } = options;
-    this.#post({ kind: 'open', view, folder, group, self, isCut });
+    const { folder, group, wasTruncated, self } = options;
+    this.#post({ kind: 'open', view, folder, group, self, wasTruncated });
     return {
       final: (upTo) => this.#post({ kind: 'final', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),

@@ -16,10 +16,10 @@ export class DhtStream extends Duplex {
       if (!this.push(bytes)) stream.pause();
     });
     stream.on('end', () => this.push(null));
-    stream.on('drain', () => this.#goOn());
+    stream.on('drain', () => this.#resumeWriting());
     stream.on('error', (error: Error) => this.destroy(error));
     stream.on('close', () => {
-      this.#goOn();
+      this.#resumeWriting();
       this.destroy();
     });
   }
@@ -54,7 +54,7 @@ export class DhtStream extends Duplex {
     });
   }
 
-  #goOn(): void {
+  #resumeWriting(): void {
     const done = this.#onRoom;
     this.#onRoom = null;
     done?.();

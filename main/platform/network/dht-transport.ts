@@ -253,8 +253,8 @@ function keyPairOf({ publicKey, privateKey }: Identity): KeyPair {
  * its failure uncaught, which would end this process.
  */
 function isSafeAgain({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean {
-  const way = pool.routes.get(key);
-  return way === null || pool.lookup(way.socket) !== null;
+  const route = pool.routes.get(key);
+  return route === null || pool.lookup(route.socket) !== null;
 }
 
 /**

@@ -24,7 +24,7 @@ export function ArchiveDialog(props: {
 }) {
   const { message, onClose } = props;
   const row = useMessage(message);
-  const file = row?.said.kind === 'text' ? row.said.file : undefined;
+  const file = row?.content.kind === 'text' ? row.content.file : undefined;
   const bringer = useChat(({ status }) => authorName(status, row?.author ?? ''));
   // The message was deleted or hidden.
   const isGone = row !== undefined && file === undefined;

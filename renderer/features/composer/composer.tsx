@@ -328,7 +328,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
           <span className="composer-quiet">{t.composer.everybody}</span>
         </>
       ) : (
-        <MemberWords name={of.name} who={of.who} />
+        <MemberLabel name={of.name} who={of.who} />
       );
     case 'emoji':
       return (
@@ -350,7 +350,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
 }
 
 /** A member's name with the avatar, which distinguishes members with the same name. */
-function MemberWords({ name, who }: { readonly name: string; readonly who: PersonKey }) {
+function MemberLabel({ name, who }: { readonly name: string; readonly who: PersonKey }) {
   const namesake = useChat(({ status }) => describeNamesake(status, who));
   return (
     <>

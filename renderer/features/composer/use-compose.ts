@@ -30,16 +30,16 @@ export function useCompose(hasFiles: boolean) {
   const { noteDiscarded, openDialog } = useActions();
   const edit = useEdit();
   const draft = useDraft(draftTarget?.kind === 'reply' ? draftTarget.message : null, hasFiles);
-  const now = edit ?? draft;
-  const { text } = now;
+  const active = edit ?? draft;
+  const { text } = active;
   const link = useLinkPreview(text, !hasFiles && draftTarget?.kind !== 'edit');
   const bytes = text.length * 3 > LENGTH_WARNING_BYTES ? new TextEncoder().encode(text).length : 0;
   return {
     draftTarget,
     text,
     bytes,
-    error: now.error,
-    change: now.change,
+    error: active.error,
+    change: active.change,
     submitted: draft.submitted,
     link,
     send: (): void => {
@@ -47,10 +47,10 @@ export function useCompose(hasFiles: boolean) {
       noteDiscarded(null);
       const form = edit === null && !hasFiles ? parseListCommand(text) : null;
       if (form !== null) {
-        now.change('');
+        active.change('');
         openDialog(form);
-      } else if (bytes <= TEXT_BYTES_MAX) now.send(previewIn(link));
-      else now.refuse(t.errors.tooLong(bytes, TEXT_BYTES_MAX));
+      } else if (bytes <= TEXT_BYTES_MAX) active.send(previewIn(link));
+      else active.refuse(t.errors.tooLong(bytes, TEXT_BYTES_MAX));
     },
   };
 }
@@ -101,20 +101,20 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   const sends = useRef(0);
   const mounted = useMounted();
   /** Refused texts that were restored at the start of the input. */
-  const returned = useRef('');
+  const restored = useRef('');
 
   function change(next: string): void {
     setError(null);
-    returned.current = '';
+    restored.current = '';
     put(next);
   }
 
   /** The user can type during a send, so refused texts are restored in order, above the newly typed text. */
-  function putBack(refused: string): void {
-    const before = returned.current;
+  function restore(refused: string): void {
+    const before = restored.current;
     const typedSince = latest.current.slice(before.length).replace(/^\n/, '');
-    returned.current = inLines(before, refused);
-    put(inLines(returned.current, typedSince));
+    restored.current = joinLines(before, refused);
+    put(joinLines(restored.current, typedSince));
   }
 
   async function submitFiles(text: string): Promise<void> {
@@ -123,7 +123,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     if (unsent !== '' && !mounted.current && group !== null)
       void returnToDraft({ group, text: unsent, topic });
     if (unsent === '' || !mounted.current) return;
-    putBack(unsent);
+    restore(unsent);
     if (re !== null) setComposerTarget({ kind: 'reply', message: re });
   }
 
@@ -131,16 +131,16 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     sends.current += 1;
     const key = sends.current;
     setSubmitted((others) => [...others, { key, text: sent }]);
-    const said = await sendMessage({ text: storedText(sent), re });
-    if (said.ok && preview !== null && group !== null) {
+    const outcome = await sendMessage({ text: storedText(sent), re });
+    if (outcome.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
-      void addLinkPreview({ group, message: said.value, preview });
+      void addLinkPreview({ group, message: outcome.value, preview });
     }
     setSubmitted((all) => all.filter((one) => one.key !== key));
     // Another group or topic may be selected by now; the original draft still holds the text.
-    if (said.ok || !mounted.current) return;
-    setError(said.error.message);
-    putBack(sent);
+    if (outcome.ok || !mounted.current) return;
+    setError(outcome.error.message);
+    restore(sent);
     if (re !== null) setComposerTarget({ kind: 'reply', message: re });
   }
 
@@ -185,13 +185,13 @@ function useDraftText() {
   useEffect(() => {
     if (addition === '') return;
     setDraftAddition('');
-    put(inLines(latest.current, addition));
+    put(joinLines(latest.current, addition));
     // oxlint-disable-next-line react/exhaustive-deps -- `put` is new at each render, and the text must be added once.
   }, [addition]);
 
   return { text, latest, put };
 }
 
-function inLines(first: string, second: string): string {
+function joinLines(first: string, second: string): string {
   return first === '' || second === '' ? first + second : `${first}\n${second}`;
 }

@@ -64,10 +64,10 @@ export function useAnnouncement(self: PersonKey): string {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const [text, setText] = useState('');
-  const said = useRef(conversation);
+  const announced = useRef(conversation);
   useEffect(() => {
-    const before = said.current;
-    said.current = conversation;
+    const before = announced.current;
+    announced.current = conversation;
     // Don't announce the initial load.
     if (rowCount(before) === 0 || before === conversation) return;
     const news = newsOf(before, conversation).filter(({ author }) => author !== self);
@@ -89,7 +89,7 @@ export function useAnnouncement(self: PersonKey): string {
 
 /** Messages that are in `now` but not in `before`. */
 function newsOf(before: Conversation, now: Conversation): readonly Line[] {
-  const stood = new Set(before.waiting.map(({ id }) => id));
+  const stood = new Set(before.pending.map(({ id }) => id));
   const news: Line[] = now.foldedPending.rows.flatMap((row) =>
     row.kind === 'text' && !stood.has(row.id) ? [row] : [],
   );

@@ -15,7 +15,7 @@ import {
   describePendingJoin,
   describeRow,
   describeRun,
-  type NoteRow,
+  type SystemRow,
   type RowWithContext,
   type ShownRow,
   stateIn,
@@ -77,7 +77,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
       {row.kind === 'note' && (
-        <NoteLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
+        <SystemLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
       )}
       {row.kind === 'message' && display !== null && (
         <MessageLine
@@ -101,7 +101,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 });
 
 /** Whether a row is the mailbox record that a direct chat writes automatically when it is founded. */
-function isImpliedIn(status: PeerStatus | null, row: NoteRow, above: ShownRow | null): boolean {
+function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
   if (status?.direct === undefined || above?.kind !== 'note') return false;
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
 }
@@ -114,7 +114,7 @@ function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   // With the mailbox, a message without a number looks like any other.
   const state = mail !== null && seq === null ? 'provisional' : stateIn(chat, row);
   const isHeldBack = mail === null && author === self && isLocalOnly(chat, row);
-  const digest = row.said.kind === 'text' ? row.said.file?.digest : undefined;
+  const digest = row.content.kind === 'text' ? row.content.file?.digest : undefined;
   const file = digest === undefined ? undefined : chat.files.get(digest);
   return {
     name: authorName(chat.status, author),
@@ -199,7 +199,7 @@ function RunLine({ run }: { readonly run: ProtocolRun }) {
 }
 
 /** The icon takes the avatar's position, so that a note is not read as part of the message above. */
-const NOTE_ICONS = {
+const SYSTEM_ICONS = {
   founded: Flag,
   joined: LogIn,
   departure: LogOut,
@@ -210,10 +210,10 @@ const NOTE_ICONS = {
   'group-name': PenLine,
   'group-info': PenLine,
   'member-name': PenLine,
-} satisfies Record<NoteRow['about']['kind'], unknown>;
+} satisfies Record<SystemRow['about']['kind'], unknown>;
 
-function NoteLine(props: {
-  readonly row: NoteRow;
+function SystemLine(props: {
+  readonly row: SystemRow;
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
   readonly protocol: boolean;
@@ -232,7 +232,7 @@ function NoteLine(props: {
   if (isImplied) return null;
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
-  const Icon = pinned === null ? NOTE_ICONS[about.kind] : Pin;
+  const Icon = pinned === null ? SYSTEM_ICONS[about.kind] : Pin;
   return (
     <div
       className="row row-note"
@@ -260,7 +260,7 @@ function NoteLine(props: {
 }
 
 /**
- * Shows a join that is still pending for lack of a quorum. A {@link NoteLine} replaces it once it is final. `isFirst`: the
+ * Shows a join that is still pending for lack of a quorum. A {@link SystemLine} replaces it once it is final. `isFirst`: the
  * row above is a message.
  */
 function PendingJoinLine(props: {

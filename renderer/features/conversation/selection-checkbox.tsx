@@ -13,14 +13,14 @@ export function SelectionCheckbox(props: {
   /** The first tab stop from the selection bar. */
   readonly isLast: boolean;
 }) {
-  const { id, said } = props.message;
+  const { id, content } = props.message;
   const { toggleSelected: choose } = useActions();
   const isChosen = useChat(({ selection }) => selection?.messages.has(id) === true);
   return (
     <input
       type="checkbox"
       className="choice-box"
-      aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(said)))}
+      aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(content)))}
       checked={isChosen}
       tabIndex={props.isLast ? 0 : -1}
       onChange={({ nativeEvent }) => choose(id, isWithShift(nativeEvent))}

@@ -77,6 +77,6 @@ async function load(
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
     rows.push(...loaded.map((row) => rowShown(conversation, row)));
   }
-  const waiting = rowsBetween(conversation, { from: Math.max(from, final + 1), to });
-  return waiting === null ? null : [...rows, ...waiting];
+  const pending = rowsBetween(conversation, { from: Math.max(from, final + 1), to });
+  return pending === null ? null : [...rows, ...pending];
 }

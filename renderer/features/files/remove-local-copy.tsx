@@ -18,18 +18,18 @@ export function RemoveLocalCopyItem(props: {
   readonly onLast: () => void;
 }) {
   const { digest, message, onLast } = props;
-  const { freeFile } = useActions();
+  const { evictFile } = useActions();
   const isHere = useChat(({ files }) => (files.get(digest)?.here ?? 0) > 0);
   if (!isHere) return null;
   const free = async (): Promise<void> => {
-    if (!(await freeFile({ message, evenLast: false }))) onLast();
+    if (!(await evictFile({ message, evenLast: false }))) onLast();
   };
   return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }
 
 export function LastCopyDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
   const { message, onClose } = props;
-  const { freeFile } = useActions();
+  const { evictFile } = useActions();
   const words = t.files.last;
   return (
     <Dialog title={words.title} onClose={onClose}>
@@ -38,7 +38,7 @@ export function LastCopyDialog(props: { readonly message: TextRow; readonly onCl
         label={words.remove}
         cancelLabel={words.keep}
         isDestructive
-        onConfirm={() => void freeFile({ message: message.id, evenLast: true })}
+        onConfirm={() => void evictFile({ message: message.id, evenLast: true })}
         onClose={onClose}
       />
     </Dialog>

@@ -72,7 +72,7 @@ function PinnedLine({
         </span>{' '}
         <PreviewLine
           className="info-words"
-          text={row?.said.kind === 'text' ? messageSummaryOf(row.said) : missing}
+          text={row?.content.kind === 'text' ? messageSummaryOf(row.content) : missing}
         />
       </button>
       <IconButton Icon={List} label={t.pins.title} onClick={() => run('pins')} />

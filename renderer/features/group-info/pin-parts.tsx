@@ -40,7 +40,7 @@ export function PinMark({ message }: { readonly message: MessageId }) {
 /** Leads from “Ann pinned a message” to that message. */
 export function ShowPinned({ message }: { readonly message: MessageId }) {
   const { goToMessage } = useActions();
-  if (useMessage(message)?.said.kind !== 'text') return null;
+  if (useMessage(message)?.content.kind !== 'text') return null;
   return (
     <button
       type="button"

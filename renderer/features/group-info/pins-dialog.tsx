@@ -43,7 +43,7 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
   const row = useMessage(message);
   const item = useRef<HTMLLIElement>(null);
   const [isUnfolded, setUnfolded] = useState(false);
-  const said = row?.said.kind === 'text' ? row.said : null;
+  const content = row?.content.kind === 'text' ? row.content : null;
   const show = (): void => {
     onShown();
     goToMessage(message);
@@ -61,14 +61,14 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
           <bdi>{authorName(status, row.author)}</bdi>
         </div>
       )}
-      {said?.file && (
-        <bdi className="info-small">{messageSummaryOf({ file: said.file, text: '' })}</bdi>
+      {content?.file && (
+        <bdi className="info-small">{messageSummaryOf({ file: content.file, text: '' })}</bdi>
       )}
-      {said === null && row !== undefined && <p>{t.message.notHere}</p>}
-      {said && said.text !== '' && (
+      {content === null && row !== undefined && <p>{t.message.notHere}</p>}
+      {content && content.text !== '' && (
         <MessageText
-          text={said.text}
-          mentions={said.mentions}
+          text={content.text}
+          mentions={content.mentions}
           unfolded={isUnfolded}
           onToggle={() => setUnfolded(!isUnfolded)}
         />

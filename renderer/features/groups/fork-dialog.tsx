@@ -7,7 +7,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { needsRetiredVote } from '../recovery/lost-vote.tsx';
 
 export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
-  const { goOn } = useActions();
+  const { forkGroup } = useActions();
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRetired = useChat(needsRetiredVote);
@@ -21,7 +21,7 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
       <ConfirmButtons
         label={t.goingOn.goOn}
         isDestructive
-        onConfirm={() => goOn({ how: 'alone' })}
+        onConfirm={() => forkGroup({ how: 'alone' })}
         onClose={onClose}
       />
     </Dialog>

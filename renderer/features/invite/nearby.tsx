@@ -119,7 +119,7 @@ export function DiscoverableToggle() {
  * Notice for an incoming join request. It renders inside the topmost modal dialog, since everything outside is inert.
  */
 export function JoinRequestNotice() {
-  const { answerAsker } = useActions();
+  const { answerJoinRequest } = useActions();
   const asker = useChat((state) => state.app.nearby.asker);
   const groups = useChat((state) => state.app.groups);
   const dialog = useTopDialog();
@@ -129,7 +129,7 @@ export function JoinRequestNotice() {
   const answer = (isWelcome: boolean): void => {
     // The focused button is about to unmount.
     dialog?.focus();
-    void answerAsker({ asker: asker.id, isWelcome });
+    void answerJoinRequest({ asker: asker.id, isWelcome });
   };
   const notice = (
     <div className="notice asker" role="alert">

@@ -113,7 +113,7 @@ test('another member’s pending pick is not shown as settled', async () => {
     author: cleo,
     said: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
-  show({ conversation: conversationOf([carRow([])]), waiting: [pick] });
+  show({ conversation: conversationOf([carRow([])]), pending: [pick] });
   await screen.findByText('Not settled yet');
   act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), settled: [pick.id] }));
   expect(screen.queryByText('Not settled yet')).toBeNull();
@@ -124,7 +124,7 @@ test('a pending pick without seats is only ticked', async () => {
     author: ann,
     said: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
-  show({ conversation: conversationOf([carRow([], 0)]), waiting: [pick] });
+  show({ conversation: conversationOf([carRow([], 0)]), pending: [pick] });
   await screen.findByRole('button', { name: /^Car/, pressed: true });
   expect(screen.getByRole('group', { name: 'List' }).textContent).not.toMatch(/so far|settled/);
 });
@@ -144,8 +144,8 @@ function withTrip(isClosed = false): Partial<GroupSnapshot> {
 }
 
 test('the composer sends to the visible topic, which shows only its own pending messages', async () => {
-  const waiting = [waitingMessage('In the topic', { topic: TRIP }), waitingMessage('Elsewhere')];
-  show({ ...withTrip(), waiting, conversation: { ...conversationOf([]), topic: TRIP } });
+  const pending = [waitingMessage('In the topic', { topic: TRIP }), waitingMessage('Elsewhere')];
+  show({ ...withTrip(), pending, conversation: { ...conversationOf([]), topic: TRIP } });
   await screen.findByText('In the topic', { selector: '.text *' });
   expect(screen.queryByText('Elsewhere', { selector: '.text *' })).toBeNull();
   await userEvent.type(screen.getByPlaceholderText('Write to Trip'), 'Hi{Enter}');

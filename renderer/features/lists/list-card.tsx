@@ -144,11 +144,11 @@ function Avatars({
 }
 
 /** The card's footer: the list's kind and further actions. */
-function Foot({ isTabbable, list, message: { author, id, said, settled } }: ListCardProps) {
+function Foot({ isTabbable, list, message: { author, id, content, settled } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
-  const isOwn = useChat(({ status }) => isSelf(status, author)) && said.isUnsigned !== true;
+  const isOwn = useChat(({ status }) => isSelf(status, author)) && content.isUnsigned !== true;
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.

@@ -25,7 +25,7 @@ export function ListDialog({
 }: ListDialogProps & { readonly kind: 'add-option' | 'close-list' | 'list-result' }) {
   const { onClose } = props;
   const row = useMessage(props.message);
-  const list = row?.said.kind === 'text' ? row.said.list : undefined;
+  const list = row?.content.kind === 'text' ? row.content.list : undefined;
   // The list was deleted, hidden or closed meanwhile.
   const isOver =
     row !== undefined && (list === undefined || (list.isClosed && kind !== 'list-result'));

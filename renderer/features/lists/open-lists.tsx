@@ -19,10 +19,12 @@ export function OpenLists() {
   const conversation = useChat((state) => state.conversation);
   const final = useFinalLists();
   const { foldedPending, places } = conversation;
-  const waiting = foldedPending.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
-  const open = [...waiting, ...(final ?? []).map((row) => rowShown(conversation, row))]
+  const pending = foldedPending.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
+  const open = [...pending, ...(final ?? []).map((row) => rowShown(conversation, row))]
     .filter(isText)
-    .flatMap((row) => (row.said.list?.isClosed === false ? [{ row, list: row.said.list }] : []));
+    .flatMap((row) =>
+      row.content.list?.isClosed === false ? [{ row, list: row.content.list }] : [],
+    );
   const show = ({ id, seq }: TextRow): void => (seq === null ? goToMessage(id) : goTo(seq));
   return (
     <>
@@ -32,7 +34,7 @@ export function OpenLists() {
           {open.map(({ list, row }) => (
             <li key={row.id}>
               <button type="button" className="open-list" onClick={() => show(row)}>
-                <PreviewLine className="open-list-question" text={row.said.text} />{' '}
+                <PreviewLine className="open-list-question" text={row.content.text} />{' '}
                 <span>{describeList(list)}</span>
               </button>
             </li>

@@ -58,7 +58,7 @@ const tickOf = (line: HTMLElement) => line.querySelector('.tick')?.getAttribute(
 
 test('a message is left for members only once the peer says so, and delivered only on a receipt', async () => {
   const sent = waitingMessage('Anybody?');
-  const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), waiting: [sent] });
+  const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), pending: [sent] });
   const line = (await screen.findAllByRole('article')).at(-1);
   const { delivered, sent: onlySent } = t.mailbox.delivery;
   expect(tickOf(line)).toBe('waits');
@@ -126,11 +126,11 @@ test.each([
   ['with', mailbox()],
   ['without', undefined],
 ])('%s the mailbox, a message keeps its tick when its holder has gone', async (_, state) => {
-  const waiting = [waitingMessage('Hello')];
-  const [{ id }] = waiting;
+  const pending = [waitingMessage('Hello')];
+  const [{ id }] = pending;
   const lastSeen = { [ben.key]: { at: 1, storedTo: 0, holds: [id] } };
   show({
-    ...{ status: alone({ mailbox: state }), waiting },
+    ...{ status: alone({ mailbox: state }), pending },
     presence: { ...snapshot().presence, lastSeen },
     deliveries: [{ message: id, leftFor: [ben.key], deliveredTo: [] }],
   });
@@ -144,8 +144,8 @@ test('in a pair, a final message is not ticked before it is in the mailbox', asy
 });
 
 test('another member’s message without a number carries no label', async () => {
-  const waiting = [waitingMessage('Hello', { author: ben.key })];
-  show({ status: alone({ mailbox: mailbox() }), waiting });
+  const pending = [waitingMessage('Hello', { author: ben.key })];
+  show({ status: alone({ mailbox: mailbox() }), pending });
   const line = (await screen.findAllByRole('article')).at(-1);
   expect(line.querySelector('.row-number')?.textContent).toBe('');
 });

@@ -87,12 +87,12 @@ function useIsUnplayed(
   { file, message, state }: AttachmentStateProps,
   address: string | null,
 ): boolean {
-  const { hearFile } = useActions();
+  const { markPlayed } = useActions();
   const isNew = isVoice(file) && state?.isHeard === false;
   const isPlaying = usePlayer((now) => now.isOn && now.address === address);
   useEffect(() => {
-    if (isNew && isPlaying) void hearFile({ message });
-  }, [hearFile, isNew, isPlaying, message]);
+    if (isNew && isPlaying) void markPlayed({ message });
+  }, [markPlayed, isNew, isPlaying, message]);
   return isNew;
 }
 

@@ -66,7 +66,7 @@ export function Lightbox(props: ViewerProps) {
   const title = useId();
   const row = useMessage(message);
   const { copyPictureOf } = useActions();
-  const file = row && isText(row) ? row.said.file : undefined;
+  const file = row && isText(row) ? row.content.file : undefined;
   // A message outside the loaded rows is undefined while it loads.
   const isGone = row !== undefined && file === undefined;
   const close = useEffectEvent(onClose);
@@ -105,15 +105,15 @@ export function Lightbox(props: ViewerProps) {
               key={message}
               message={message}
               file={file}
-              reduced={isText(row) ? row.said.reduced : undefined}
+              reduced={isText(row) ? row.content.reduced : undefined}
               isTabbable
             />
             <StepButton side="before" to={before} onStep={show} />
             <StepButton side="after" to={after} onStep={show} />
           </div>
-          {row.said.kind === 'text' && row.said.text !== '' && (
+          {row.content.kind === 'text' && row.content.text !== '' && (
             <p className="viewer-words">
-              <TextWithSpoilers text={row.said.text} />
+              <TextWithSpoilers text={row.content.text} />
             </p>
           )}
         </>
@@ -215,7 +215,7 @@ function ViewerHead(
         </h2>
         <span className="file-size">{sent}</span>
       </div>
-      {canCopy && isText(row) && row.said.file?.media === 'picture' && (
+      {canCopy && isText(row) && row.content.file?.media === 'picture' && (
         <IconButton
           Icon={Copy}
           label={t.files.copyPicture}

@@ -39,5 +39,5 @@ export function NowPlaying() {
 function isUnreadable(chat: ChatState, address: string): boolean {
   const message = messageOfAttachmentUrl(chat.app.selected, address);
   const row = message === null ? null : messageById(chat, message);
-  return row !== null && row !== undefined && isErasedOrHidden(row.said);
+  return row !== null && row !== undefined && isErasedOrHidden(row.content);
 }

@@ -45,7 +45,7 @@ export function useZoom(
   return {
     zoom: shown.zoom,
     /** Scale relative to the picture's natural size. */
-    share: shown.zoom.factor / shown.actual,
+    scale: shown.zoom.factor / shown.actual,
     isLargest: shown.isLargest,
     measure: () => void change(refitted),
     press: (key: string) => void change((zoom, sizes) => zoomAfterKey(zoom, key, sizes)),

@@ -23,7 +23,7 @@ export function ZoomedPicture(
 ) {
   const frame = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLImageElement>(null);
-  const { isLargest, measure, pointers, press, share, zoom } = useZoom(frame, picture);
+  const { isLargest, measure, pointers, press, scale, zoom } = useZoom(frame, picture);
   const dragOut = useDragOut(props);
   const url = useLoadableUrl(props.address);
   const { drawn, onLoad } = useDrawn(url);
@@ -60,17 +60,17 @@ export function ZoomedPicture(
           />
         )}
       </div>
-      <ZoomButtons isLargest={isLargest} isZoomed={isZoomed} press={press} share={share} />
+      <ZoomButtons isLargest={isLargest} isZoomed={isZoomed} press={press} scale={scale} />
     </>
   );
 }
 
 function ZoomButtons(
-  props: Pick<ReturnType<typeof useZoom>, 'isLargest' | 'press' | 'share'> & {
+  props: Pick<ReturnType<typeof useZoom>, 'isLargest' | 'press' | 'scale'> & {
     readonly isZoomed: boolean;
   },
 ) {
-  const { isLargest, isZoomed, press, share } = props;
+  const { isLargest, isZoomed, press, scale } = props;
   // A photo that fills a phone's screen is at a tenth of its size, which reads like a stalled download.
   const isTouch = useIsTouch();
   return (
@@ -84,7 +84,7 @@ function ZoomButtons(
         onClick={() => press('-')}
       />
       {!isTouch && (
-        <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * share))}</output>
+        <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * scale))}</output>
       )}
       <IconButton
         Icon={Plus}

@@ -12,7 +12,7 @@ export function AlbumCaption(props: {
   readonly unfolded: boolean;
   readonly onToggle: () => void;
 }) {
-  const { isEdited, mentions, text } = props.of.said;
+  const { isEdited, mentions, text } = props.of.content;
   const { gestures, openSheet } = useMessageTouch(props.isSelecting ? null : props.of);
   const handlers: DOMAttributes<HTMLElement> = gestures;
   return (

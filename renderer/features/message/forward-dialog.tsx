@@ -46,8 +46,8 @@ export function ForwardDialog(props: {
     const missing = states.filter((file) => file !== null && !isDownloaded(file));
     if (missing.length > 0) return t.forwarding.notHere(missing.length);
     for (const message of rest) {
-      const said = await forward(message, group);
-      if (!said.ok) return said.error.message;
+      const outcome = await forward(message, group);
+      if (!outcome.ok) return outcome.error.message;
       arrived.current.set(group, (arrived.current.get(group) ?? 0) + 1);
     }
     return null;
@@ -72,14 +72,14 @@ function useForwarding(): (message: ForwardedMessage, group: GroupRef) => Promis
   const { addLinkPreview, forwardFile, forwardText } = useActions();
   const from = useChat(({ app }) => app.selected);
   return async ({ file, linkPreview, text }, group) => {
-    const said =
+    const outcome =
       file === null || from === null
         ? await forwardText({ group, text })
         : await forwardFile({ from, message: file, to: group, text });
-    if (said.ok && linkPreview !== null) {
+    if (outcome.ok && linkPreview !== null) {
       // Reuse the existing preview without contacting the site again.
-      void addLinkPreview({ group, message: said.value, preview: linkPreview });
+      void addLinkPreview({ group, message: outcome.value, preview: linkPreview });
     }
-    return said;
+    return outcome;
   };
 }

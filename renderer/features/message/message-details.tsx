@@ -23,7 +23,7 @@ export function MessageDetails(props: {
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
-  const { author, id, said, sentAt, seq } = message;
+  const { author, id, content, sentAt, seq } = message;
   const { getDetails, watchProtocol } = useActions();
   const { inspects } = useCapabilities();
   // Null while loading, and for a message that is not final.
@@ -51,8 +51,8 @@ export function MessageDetails(props: {
           </>
         )}
         <MessageHolders message={message} />
-        {said.kind === 'text' && said.file !== undefined && (
-          <FileHolders digest={said.file.digest} isReduced={said.reduced !== undefined} />
+        {content.kind === 'text' && content.file !== undefined && (
+          <FileHolders digest={content.file.digest} isReduced={content.reduced !== undefined} />
         )}
         {readers.length > 0 && (
           <>

@@ -68,13 +68,13 @@ test('the tick of an own message lists its readers', async () => {
 
 test('only own pending messages have a tick, which shows whether others have them', async () => {
   cleanup();
-  const waiting = [
+  const pending = [
     waitingMessage('Theirs', { n: 1, author: keyOf(2) }),
     waitingMessage('Mine', { n: 2 }),
     waitingMessage('Just typed'),
   ];
   const now = status({ established: false });
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, waiting }) }));
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: now, pending }) }));
   const signsOf = async (text: string) => {
     const place = (await lineOf(text)).querySelector('.row-number');
     return [place?.querySelector('svg')?.dataset['tick'], place?.textContent];
@@ -117,7 +117,7 @@ test.each([
   fake = createFakeBridge({
     snapshot: snapshot({
       conversation: conversationOf(rows),
-      waiting: [waitingMessage('Too late')],
+      pending: [waitingMessage('Too late')],
       status: status({ members, diverged, peers: [], leader: null, established: false }),
       presence,
     }),

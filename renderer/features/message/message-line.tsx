@@ -239,16 +239,16 @@ function placeIn({ column, columns }: AlbumTile): CSSProperties {
 
 /** The body's controls enter the tab order once the message is active. */
 function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
-  switch (props.said.kind) {
+  switch (props.content.kind) {
     case 'text':
-      return <TextBody {...props} said={props.said} />;
+      return <TextBody {...props} content={props.content} />;
     case 'hidden':
-      return <HiddenBody message={props.id} by={props.said.by} />;
+      return <HiddenBody message={props.id} by={props.content.by} />;
     case 'erased':
     case 'unknown':
       return (
         <div className="row-body">
-          <p className="row-flaw">{t.rows[props.said.kind]}</p>
+          <p className="row-flaw">{t.rows[props.content.kind]}</p>
         </div>
       );
   }
@@ -278,8 +278,8 @@ function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message:
 }
 
 function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boolean }) {
-  const { id, isActive, name, said } = props;
-  const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = said;
+  const { id, isActive, name, content } = props;
+  const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = content;
   const { open } = useMessagePopups();
   // An album's bubble has the caption at its end.
   const hasText = !useIsTouch() || props.part === 'alone';
@@ -292,7 +292,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           key={props.repairs}
           message={id}
           file={file}
-          reduced={said.reduced}
+          reduced={content.reduced}
           isTabbable={isActive}
           isTile={props.columns > 1}
         />
@@ -381,10 +381,11 @@ function waitsForFile({
   isHeldBack,
   isUndelivered,
   mailStep,
-  said,
+  content,
   state,
 }: MessageLineProps): boolean {
-  if (mailStep === 'posting' || (said.kind === 'text' && said.reduced !== undefined)) return false;
+  if (mailStep === 'posting' || (content.kind === 'text' && content.reduced !== undefined))
+    return false;
   return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
 }
 

@@ -148,8 +148,8 @@ function isBesideButton(opened: Opened): boolean {
 
 /** A deleted or hidden message has no actions, and a read-only group allows only some. */
 function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
-  const said = messageById(state, message.id)?.said;
-  if (said !== undefined && isErasedOrHidden(said)) return false;
+  const content = messageById(state, message.id)?.content;
+  if (content !== undefined && isErasedOrHidden(content)) return false;
   return (
     kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSendToGroup(state.status)
   );
@@ -232,7 +232,7 @@ function OpenedPopup(props: PopupProps) {
 function SheetExcerpt({ message }: { readonly message: TextRow }) {
   return (
     <div aria-hidden>
-      <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.said)} />
+      <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.content)} />
     </div>
   );
 }
@@ -263,7 +263,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { setComposerTarget, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
-  const { said } = message;
+  const { content } = message;
   const status = useChat((state) => state.status);
   const isTouch = useIsTouch();
   const keepingItems = (
@@ -293,27 +293,27 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         {!isTouch && keepingItems}
       </Menu.Group>
       <Menu.Group className="menu-group">
-        {said.text !== '' && (
+        {content.text !== '' && (
           <MenuItem
             Icon={Copy}
             label={t.message.copyText}
             onClick={() =>
-              void copyText({ text: textWithResult(said, (who) => authorName(status, who)) })
+              void copyText({ text: textWithResult(content, (who) => authorName(status, who)) })
             }
           />
         )}
-        {said.file !== undefined && <FileItems message={message.id} file={said.file} />}
-        {said.file === undefined && !isTouch ? (
+        {content.file !== undefined && <FileItems message={message.id} file={content.file} />}
+        {content.file === undefined && !isTouch ? (
           <RareItems message={message} onOpen={onOpen} />
         ) : (
           <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
             {isTouch && <Menu.Group className="menu-group">{keepingItems}</Menu.Group>}
-            {said.file !== undefined && (
+            {content.file !== undefined && (
               <Menu.Group className="menu-group">
-                <OpenFileItem message={message.id} file={said.file} />
+                <OpenFileItem message={message.id} file={content.file} />
                 <RemoveLocalCopyItem
                   message={message.id}
-                  digest={said.file.digest}
+                  digest={content.file.digest}
                   onLast={() => onOpen({ kind: 'last-copy', message })}
                 />
               </Menu.Group>

@@ -60,8 +60,8 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
 function Words({ message }: { readonly message: MessageRow | null | undefined }) {
   const status = useChat((state) => state.status);
   const className = 'quote-text';
-  if (message?.said.kind === 'text') {
-    return <PreviewLine className={className} text={messageSummaryOf(message.said)} />;
+  if (message?.content.kind === 'text') {
+    return <PreviewLine className={className} text={messageSummaryOf(message.content)} />;
   }
   return <bdi className={className}>{describeMissing(status, message)}</bdi>;
 }
@@ -73,6 +73,7 @@ function describeMissing(
 ): string {
   if (message === undefined) return '…';
   if (message === null) return t.message.notHere;
-  if (message.said.kind === 'hidden') return t.rows.hidden(authorName(status, message.said.by));
-  return message.said.kind === 'erased' ? t.message.deleted : t.message.unknown;
+  if (message.content.kind === 'hidden')
+    return t.rows.hidden(authorName(status, message.content.by));
+  return message.content.kind === 'erased' ? t.message.deleted : t.message.unknown;
 }

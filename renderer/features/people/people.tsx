@@ -103,7 +103,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
               <button
                 type="button"
                 className="link-button people-go-on"
-                onClick={() => openDialog({ kind: 'go-on' })}
+                onClick={() => openDialog({ kind: 'fork' })}
               >
                 {t.goingOn.offer}
               </button>

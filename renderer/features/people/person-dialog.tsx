@@ -79,7 +79,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
   const isVerified = useChat((state) => state.compared.includes(key));
   const isTouch = useIsTouch();
   const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
-  const way = here === undefined ? '' : describeRoute(status, here);
+  const route = here === undefined ? '' : describeRoute(status, here);
   const inviter = isSelf(status, invitedBy)
     ? t.person.invitedByYou
     : t.person.invitedBy(authorName(status, invitedBy ?? ''));
@@ -90,7 +90,7 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
       {member.learner === true && !isSelf(status, key) && <p>{t.browser.member(name)}</p>}
       {invitedBy !== undefined && <p>{inviter}</p>}
       <PersonActivity who={key} />
-      {way !== '' && <p>{way}</p>}
+      {route !== '' && <p>{route}</p>}
       {!isSelf(status, key) && uninvited !== true && (isVerified || !isTouch) && (
         <p>{isVerified ? t.person.isCompared(name) : t.person.notCompared(name)}</p>
       )}

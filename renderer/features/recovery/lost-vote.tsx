@@ -29,7 +29,7 @@ export function LostVoteNotice() {
     <div className="notice" role="status">
       <TriangleAlert size={16} aria-hidden />
       <p>{t.recovery.lostVote.notice}</p>
-      <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+      <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
         {t.recovery.lostVote.goOn}
       </button>
     </div>

@@ -24,7 +24,7 @@ export function UpdateDialog({
   readonly update: AvailableUpdate;
   readonly onClose: () => void;
 }) {
-  const { takeUpdate } = useActions();
+  const { installUpdate } = useActions();
   const { isReady, news, version } = update;
   return (
     <Dialog title={t.update.title(version)} onClose={onClose}>
@@ -39,7 +39,7 @@ export function UpdateDialog({
       <ConfirmButtons
         label={isReady ? t.update.restart : t.update.open}
         cancelLabel={t.update.later}
-        onConfirm={() => void takeUpdate({})}
+        onConfirm={() => void installUpdate({})}
         onClose={onClose}
       />
     </Dialog>

@@ -90,7 +90,7 @@ function OpenDialog() {
     case 'recovery':
     case 'restore':
       return <RecoveryDialog kind={dialog.kind} onClose={close} />;
-    case 'go-on':
+    case 'fork':
       return <ForkDialog onClose={close} />;
     case 'pins':
       return <PinsDialog onClose={close} />;

@@ -22,7 +22,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
-  const { dismissNotice, goOn, joinAgain, run } = useActions();
+  const { dismissNotice, forkGroup, joinAgain, run } = useActions();
   const alarm = situation?.tone === 'alarm';
   const isRemoved = situation?.kind === 'removed';
   return (
@@ -46,7 +46,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />
           <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
-          <button type="button" className="button" onClick={() => void goOn({ how: 'along' })}>
+          <button type="button" className="button" onClick={() => void forkGroup({ how: 'along' })}>
             {t.goingOn.comeAlong}
           </button>
         </div>
@@ -83,7 +83,7 @@ function StaleNotice() {
     <div className="notice" role="status">
       <TriangleAlert size={16} aria-hidden />
       <p>{t.goingOn.oldCopy}</p>
-      <button type="button" className="button" onClick={() => openDialog({ kind: 'go-on' })}>
+      <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
         {t.goingOn.alone}
       </button>
     </div>

@@ -75,7 +75,7 @@ function tileOf(index: number, count: number, first: ShownRow): AlbumTile {
   return {
     ...line,
     part: 'end',
-    captioned: isText(first) && first.said.text !== '' ? first : null,
+    captioned: isText(first) && first.content.text !== '' ? first : null,
   };
 }
 
@@ -86,13 +86,13 @@ export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
     isPicture(above) &&
     continuesGroup(row, above) &&
     dayOf(row.sentAt) === dayOf(above.sentAt) &&
-    row.said.text === '' &&
-    row.said.re === undefined
+    row.content.text === '' &&
+    row.content.re === undefined
   );
 }
 
 function isPicture(row: ShownRow): row is TextRow {
-  if (!isText(row) || row.said.isUnsigned === true) return false;
-  const { file } = row.said;
+  if (!isText(row) || row.content.isUnsigned === true) return false;
+  const { file } = row.content;
   return file?.media === 'picture' && file.width > 0 && file.height > 0;
 }

@@ -55,14 +55,14 @@ describe('pending messages', () => {
 
   test('keep their acceptance order until they have a position', () => {
     const both = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
-    expect(both.waiting).toEqual([a, b]);
+    expect(both.pending).toEqual([a, b]);
     const ordered = withPendingMessages(both, [{ ...b, n: 1 }]);
-    expect(ordered.waiting.map((one) => one.id)).toEqual(['b', 'a']);
+    expect(ordered.pending.map((one) => one.id)).toEqual(['b', 'a']);
     const moved = withPendingMessages(ordered, [
       { ...a, n: 1 },
       { ...b, n: 2 },
     ]);
-    expect(moved.waiting.map((one) => [one.id, one.n])).toEqual([
+    expect(moved.pending.map((one) => [one.id, one.n])).toEqual([
       ['a', 1],
       ['b', 2],
     ]);
@@ -70,13 +70,13 @@ describe('pending messages', () => {
 
   test('a late accepted event does not erase the position', () => {
     const ordered = withPendingMessages(EMPTY_CONVERSATION, [{ ...a, n: 3 }]);
-    expect(withPendingMessages(ordered, [a]).waiting).toEqual([{ ...a, n: 3 }]);
+    expect(withPendingMessages(ordered, [a]).pending).toEqual([{ ...a, n: 3 }]);
   });
 
   test('are removed once final, and do not return', () => {
     const waiting = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
     const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
-    expect(final.waiting).toEqual([b]);
+    expect(final.pending).toEqual([b]);
     expect(withPendingMessages(final, [{ ...a, n: 1 }])).toBe(final);
   });
 });

@@ -28,7 +28,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
   /** Pending and detached messages, in the order `order`. */
-  readonly waiting: readonly PendingMessage[];
+  readonly pending: readonly PendingMessage[];
   readonly order: PendingOrder;
   /** The first detached message that is shown; null if there is none, or no message is missing. */
   readonly belowGap: MessageId | null;
@@ -45,7 +45,7 @@ export const EMPTY_CONVERSATION: Conversation = {
   end: null,
   pages: new Map(),
   newestIn: new Map(),
-  waiting: [],
+  pending: [],
   order: BY_POSITION,
   belowGap: null,
   foldedPending: foldPending([]),
@@ -55,11 +55,11 @@ export const EMPTY_CONVERSATION: Conversation = {
 /** Builds the conversation from a snapshot. */
 export function conversationIn(
   { rows, ...view }: ConversationView,
-  waiting: readonly PendingMessage[],
+  pending: readonly PendingMessage[],
   order = BY_POSITION,
 ): Conversation {
   const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.places };
-  return withRows(withPendingReplaced(empty, waiting), rows);
+  return withRows(withPendingReplaced(empty, pending), rows);
 }
 
 /** The topic argument that makes a row request use this conversation's positions. */
@@ -96,11 +96,11 @@ export function withChange(
   { end, isShifted, numbering, places, rows, seq, settled }: RowsChange,
 ): Conversation {
   const final = new Set(settled);
-  const waiting = conversation.waiting.filter(({ id }) => !final.has(id));
-  const isSame = waiting.length === conversation.waiting.length;
+  const pending = conversation.pending.filter(({ id }) => !final.has(id));
+  const isSame = pending.length === conversation.pending.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
   const changed = { ...conversation, numbering, seq, places, end, pages, newestIn };
-  return withRows(isSame ? changed : withPendingReplaced(changed, waiting), rows);
+  return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 
 /** Inserts rows at their positions. */
@@ -131,7 +131,7 @@ export function withPendingMessages(
   const final = newestFinalIds(conversation);
   const fresh = messages.filter(({ id }) => !final.has(id));
   if (fresh.length === 0) return conversation;
-  const byId = new Map(conversation.waiting.map((message) => [message.id, message]));
+  const byId = new Map(conversation.pending.map((message) => [message.id, message]));
   for (const message of fresh) {
     // A late accepted event must not erase the position that the order event assigned.
     if (message.n !== null || (byId.get(message.id)?.n ?? null) === null)
@@ -143,7 +143,7 @@ export function withPendingMessages(
 /** Reorders the pending messages when the mailbox is switched on or off. */
 export function withOrder(conversation: Conversation, order: PendingOrder): Conversation {
   if (order.kind === conversation.order.kind) return conversation;
-  return withPendingReplaced({ ...conversation, order }, orderPending(conversation.waiting, order));
+  return withPendingReplaced({ ...conversation, order }, orderPending(conversation.pending, order));
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
@@ -153,17 +153,17 @@ export function withViewport(conversation: Conversation, place: Place): Conversa
 
 function withPendingReplaced(
   conversation: Conversation,
-  waiting: readonly PendingMessage[],
+  pending: readonly PendingMessage[],
 ): Conversation {
-  const all = foldPending(waiting);
+  const all = foldPending(pending);
   const { topic } = conversation;
   const foldedPending =
     topic === undefined
       ? all
       : { ...all, rows: all.rows.filter((row) => row.topic === topic), arrivals: new Map() };
   const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
-  const belowGap = detached !== undefined && mayLackMessages(waiting) ? detached.id : null;
-  return { ...conversation, waiting, foldedPending, belowGap };
+  const belowGap = detached !== undefined && mayLackMessages(pending) ? detached.id : null;
+  return { ...conversation, pending, foldedPending, belowGap };
 }
 
 /**

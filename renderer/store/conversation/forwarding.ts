@@ -22,7 +22,7 @@ export function createForwarding(
 ): (message: TextRow) => Promise<void> {
   return async (message) => {
     const { app, conversation, status } = store.getState();
-    const isPicture = message.said.file?.media === 'picture';
+    const isPicture = message.content.file?.media === 'picture';
     const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
     if (store.getState().app.selected === app.selected) openDialog(forwardOf(messages, status));
   };

@@ -5,10 +5,10 @@ import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
  * True if a detached record lacks its predecessor. A welcome leaves out reduced pictures first (main/peer/mailbox/welcome.ts), so
  * each picture accounts for the next break in its device's chain.
  */
-export function mayLackMessages(waiting: readonly PendingMessage[]): boolean {
-  const held = new Set(waiting.map(({ id }) => id));
+export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
+  const held = new Set(pending.map(({ id }) => id));
   const afterPicture = new Set<PeerKey>();
-  for (const { after, author, device = author, isDetached, said } of waiting) {
+  for (const { after, author, device = author, isDetached, said } of pending) {
     if (isDetached !== true) continue;
     const isBroken = after !== null && !held.has(after ?? '');
     if (isBroken && !afterPicture.delete(device)) return true;

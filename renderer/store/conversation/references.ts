@@ -48,8 +48,8 @@ export function messageById(
   id: MessageId,
 ): MessageRow | null | undefined {
   const { foldedPending, places } = conversation;
-  const waiting = foldedPending.rows.findIndex((row) => row.id === id);
-  if (waiting !== -1) return messageOf(rowAt(conversation, places + waiting + 1));
+  const pending = foldedPending.rows.findIndex((row) => row.id === id);
+  if (pending !== -1) return messageOf(rowAt(conversation, places + pending + 1));
   const row = loadedRow(conversation, id) ?? referenced.get(id);
   return row === undefined || row === null ? row : messageOf(rowShown(conversation, row));
 }
@@ -57,8 +57,8 @@ export function messageById(
 /** The position of a loaded or pending message; null for others. */
 export function placeOf(conversation: Conversation, id: MessageId): Place | null {
   const { foldedPending, places } = conversation;
-  const waiting = foldedPending.rows.findIndex((row) => row.id === id);
-  if (waiting !== -1) return places + waiting + 1;
+  const pending = foldedPending.rows.findIndex((row) => row.id === id);
+  if (pending !== -1) return places + pending + 1;
   return loadedRow(conversation, id)?.place ?? null;
 }
 
@@ -75,7 +75,7 @@ export function adjacentPicture(
     const place = from + away * step;
     if (place < 1 || place > last) return null;
     const row = rowAt(conversation, place);
-    if (isText(row) && /^(?:picture|video)$/.test(row.said.file?.media ?? '')) return row.id;
+    if (isText(row) && /^(?:picture|video)$/.test(row.content.file?.media ?? '')) return row.id;
   }
   return null;
 }
@@ -87,8 +87,8 @@ export function voiceAbove(
 ): MessageId | null {
   const place = placeOf(conversation, id) ?? 1;
   const row = place > 1 ? rowAt(conversation, place - 1) : null;
-  if (row === null || !isText(row) || row.said.file === undefined) return null;
-  return isVoice(row.said.file) ? row.id : null;
+  if (row === null || !isText(row) || row.content.file === undefined) return null;
+  return isVoice(row.content.file) ? row.id : null;
 }
 
 function messageOf(row: ShownRow): MessageRow | null {
@@ -102,12 +102,12 @@ export function lastEditableMessage({ conversation, status }: ChatState): TextRo
 
 /** A closed list's question cannot be edited, since members have answered it as it is. */
 export function isEditable(status: PeerStatus | null, message: TextRow): boolean {
-  return isChangeable(status, message) && message.said.list?.isClosed !== true;
+  return isChangeable(status, message) && message.content.list?.isClosed !== true;
 }
 
 /** Whether the user may edit and delete a message. */
-export function isChangeable(status: PeerStatus | null, { author, said }: TextRow): boolean {
-  return canSendToGroup(status) && isSelf(status, author) && said.isUnsigned !== true;
+export function isChangeable(status: PeerStatus | null, { author, content }: TextRow): boolean {
+  return canSendToGroup(status) && isSelf(status, author) && content.isUnsigned !== true;
 }
 
 /** Whether the user may hide a message. Admins hide other members' messages; their own they delete. */
@@ -116,7 +116,7 @@ export function isHideable(status: PeerStatus | null, message: TextRow): boolean
 }
 
 /** The composer target for editing a message, prefilled with its text. */
-export function editOf({ id, said: { text } }: TextRow): DraftTarget {
+export function editOf({ id, content: { text } }: TextRow): DraftTarget {
   return { kind: 'edit', message: id, text, typed: withoutSpoilerMarks(text) };
 }
 
@@ -134,9 +134,12 @@ export function forwardOf(messages: readonly TextRow[], status: PeerStatus | nul
  * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
  * forwarding display it too.
  */
-function forwardedOf({ author, id, said }: TextRow, status: PeerStatus | null): ForwardedMessage {
-  const { file, linkPreview } = said;
-  const text = textWithResult(said, (who) => authorName(status, who));
+function forwardedOf(
+  { author, id, content }: TextRow,
+  status: PeerStatus | null,
+): ForwardedMessage {
+  const { file, linkPreview } = content;
+  const text = textWithResult(content, (who) => authorName(status, who));
   const isOwn = isSelf(status, author) || text === '';
   const quote = `${t.forwarding.wrote(authorName(status, author))}\n${text}`;
   return {
@@ -153,18 +156,18 @@ function lastMessage(
   const last = rowCount(conversation);
   for (let place = last; place > Math.max(0, last - SCAN_ROWS_MAX); place -= 1) {
     const row = rowAt(conversation, place);
-    if (isText(row) && row.said.isUnsigned !== true && isWanted(row)) return row;
+    if (isText(row) && row.content.isUnsigned !== true && isWanted(row)) return row;
   }
   return null;
 }
 
 /** A message's edit history: the versions in `final`, followed by pending edits. */
 export function versionsOf(
-  { waiting }: Conversation,
+  { pending }: Conversation,
   { author, id }: MessageRow,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {
-  const texts = waiting.flatMap(({ author: by, id: own, said, sentAt }): MessageVersion[] => {
+  const texts = pending.flatMap(({ author: by, id: own, said, sentAt }): MessageVersion[] => {
     const isEdit = said.kind === 'edit' && said.message === id && by === author;
     return isEdit || (said.kind === 'text' && own === id) ? [{ text: said.text, sentAt }] : [];
   });

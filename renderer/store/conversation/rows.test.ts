@@ -72,7 +72,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
   const rows = Array.from({ length: rowCount(conversation) + 1 }, (_, i) => {
     const row = rowAt(conversation, i + 1);
     if (row.kind !== 'message') return row.kind;
-    return [row.state, row.said.kind === 'text' ? row.said.text : row.said.kind];
+    return [row.state, row.content.kind === 'text' ? row.content.text : row.content.kind];
   });
   expect(rows).toEqual([
     ['final', 'message 1'],

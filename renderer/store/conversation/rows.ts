@@ -40,7 +40,7 @@ export interface MessageRow {
   readonly seq: Seq | null;
   readonly author: PersonKey;
   /** The current content. Referentially stable while unchanged, to avoid re-rendering. */
-  readonly said: MessageRowContent;
+  readonly content: MessageRowContent;
   /** The list computed from final entries only; absent unless the message is a final list. */
   readonly settled?: List | undefined;
   readonly topic?: TopicId | undefined;
@@ -53,15 +53,15 @@ export interface MessageRow {
 
 /** A text message, signed or not. */
 export type TextRow = MessageRow & {
-  readonly said: Extract<MessageRowContent, { readonly kind: 'text' }>;
+  readonly content: Extract<MessageRowContent, { readonly kind: 'text' }>;
 };
 
 export function isText(row: ShownRow): row is TextRow {
-  return row.kind === 'message' && row.said.kind === 'text';
+  return row.kind === 'message' && row.content.kind === 'text';
 }
 
 /** A system note, such as a join or a rename. */
-export interface NoteRow {
+export interface SystemRow {
   readonly kind: 'note';
   readonly id: MessageId;
   readonly seq: Seq;
@@ -77,7 +77,7 @@ export interface GapRow {
   readonly kind: 'gap';
 }
 
-export type ShownRow = MessageRow | NoteRow | GapRow;
+export type ShownRow = MessageRow | SystemRow | GapRow;
 
 const GAP: GapRow = { kind: 'gap' };
 
@@ -90,10 +90,10 @@ export function rowCount({ foldedPending, places }: Conversation): number {
 export function rowAt(conversation: Conversation, place: Place): ShownRow {
   const { foldedPending, places } = conversation;
   if (place > places) {
-    const waiting = foldedPending.rows[place - places - 1];
-    if (waiting === undefined) return GAP;
-    const state = waiting.n === null && waiting.isDetached !== true ? 'pending' : 'provisional';
-    return messageIn(waiting, { state, seq: null, protocol: null });
+    const pending = foldedPending.rows[place - places - 1];
+    if (pending === undefined) return GAP;
+    const state = pending.n === null && pending.isDetached !== true ? 'pending' : 'provisional';
+    return messageIn(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, place);
   return stored === undefined ? GAP : rowShown(conversation, stored);
@@ -143,8 +143,8 @@ export interface RowRange {
 export function rowsBetween(
   conversation: Conversation,
   { from, to }: RowRange,
-): readonly (MessageRow | NoteRow)[] | null {
-  const rows: (MessageRow | NoteRow)[] = [];
+): readonly (MessageRow | SystemRow)[] | null {
+  const rows: (MessageRow | SystemRow)[] = [];
   for (let place = from; place <= to; place += 1) {
     const row = rowAt(conversation, place);
     if (row.kind === 'gap') return null;
@@ -154,10 +154,10 @@ export function rowsBetween(
 }
 
 /** Memoises rows without pending changes, so that the list does not re-render them. */
-const unchanged = new WeakMap<Row, MessageRow | NoteRow>();
+const unchanged = new WeakMap<Row, MessageRow | SystemRow>();
 
 /** A final row with its pending changes applied. */
-export function rowShown({ foldedPending }: Conversation, stored: Row): MessageRow | NoteRow {
+export function rowShown({ foldedPending }: Conversation, stored: Row): MessageRow | SystemRow {
   const changes = foldedPending.changes.get(stored.id);
   if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
   const shown = unchanged.get(stored) ?? shownAs(stored, stored);
@@ -165,7 +165,7 @@ export function rowShown({ foldedPending }: Conversation, stored: Row): MessageR
   return shown;
 }
 
-function shownAs(row: Row, stored: Row): MessageRow | NoteRow {
+function shownAs(row: Row, stored: Row): MessageRow | SystemRow {
   const { id, protocol, sentAt, seq } = row;
   switch (row.kind) {
     case 'text':
@@ -181,16 +181,16 @@ function shownAs(row: Row, stored: Row): MessageRow | NoteRow {
 }
 
 function messageIn(
-  said: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
+  content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
   standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
 ): MessageRow {
-  const { arrivedAt, author, id, sentAt, topic } = said;
+  const { arrivedAt, author, id, sentAt, topic } = content;
   return {
     kind: 'message',
     id,
     author,
     sentAt,
-    said,
+    content,
     ...(topic !== undefined && { topic }),
     ...(arrivedAt !== undefined && { arrivedAt }),
     ...standing,

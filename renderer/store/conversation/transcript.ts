@@ -32,10 +32,10 @@ export function transcriptOf(
     .join('\n');
 }
 
-function textOf({ said }: MessageRow, status: PeerStatus | null): string {
-  if (said.kind === 'hidden') return t.rows.hidden(authorName(status, said.by));
-  if (said.kind !== 'text') return t.rows[said.kind];
+function textOf({ content }: MessageRow, status: PeerStatus | null): string {
+  if (content.kind === 'hidden') return t.rows.hidden(authorName(status, content.by));
+  if (content.kind !== 'text') return t.rows[content.kind];
   const result =
-    said.list === undefined ? [] : resultLines(said.list, (who) => authorName(status, who));
-  return [plainText(messageSummaryOf(said)), ...result].join('\n');
+    content.list === undefined ? [] : resultLines(content.list, (who) => authorName(status, who));
+  return [plainText(messageSummaryOf(content)), ...result].join('\n');
 }

@@ -338,9 +338,9 @@ export class DraftAttachments {
       left = { ...words, text: '', re: null };
     }
     if (left.text === '') return '';
-    const said = await this.#requests.sendMessage({ group, ...left });
-    if (!said.ok) this.#report(said.error.message);
-    return said.ok ? '' : left.text;
+    const outcome = await this.#requests.sendMessage({ group, ...left });
+    if (!outcome.ok) this.#report(outcome.error.message);
+    return outcome.ok ? '' : left.text;
   }
 
   /** Null if the file was removed meanwhile. A string says why it was held back. */

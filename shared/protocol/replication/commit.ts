@@ -22,12 +22,12 @@ export function commitTo(s: ReplicaState, seq: number): void {
   dropProvisionalPositions(s, entries);
   for (const entry of entries) if (entry.kind === 'voters') onVoterSetFinal(s, entry);
   const { tailEntries, tailEntriesForLaggards, tailBytes } = s.config;
-  const kept = hasLaggard(s) ? tailEntriesForLaggards : tailEntries;
+  const kept = hasLaggingFollower(s) ? tailEntriesForLaggards : tailEntries;
   s.log.trim(Math.min(seq, lookupFloor(s)), { entries: kept, bytes: tailBytes });
 }
 
 /** This peer is the leader, and a connected follower is catching up by FETCH. */
-function hasLaggard({ role, peers }: ReplicaState): boolean {
+function hasLaggingFollower({ role, peers }: ReplicaState): boolean {
   if (role.kind !== 'leading') return false;
   for (const [id, { lagging }] of role.progress) {
     if (lagging && peers.get(id)?.hasConnection === true) return true;

@@ -59,30 +59,31 @@ function sendEntries(s: ReplicaState, role: Leading, recipient: Recipient): void
       progress.lagging = true;
       return;
     }
-    const open = progress.next - 1 - Math.max(progress.matched, progress.known);
-    if (open > config.windowEntries || progress.openBytes >= config.windowBytes) return;
+    const inflightEntries = progress.next - 1 - Math.max(progress.matched, progress.known);
+    if (inflightEntries > config.windowEntries || progress.inflightBytes >= config.windowBytes)
+      return;
     const batch = batches.get(progress.next) ?? batchFrom(s, role, progress.next, last);
     batches.set(progress.next, batch);
     send(s, id, batch.accept);
     progress.next += batch.accept.entries.length;
-    progress.open.push({ end: progress.next - 1, bytes: batch.bytes });
-    progress.openBytes += batch.bytes;
+    progress.inflight.push({ end: progress.next - 1, bytes: batch.bytes });
+    progress.inflightBytes += batch.bytes;
     progress.commitIndexSent = s.commitIndex;
   }
 }
 
 /** Releases the in-flight frames up to `seq` from the send window. */
-function closeOpen(progress: FollowerProgress, seq: Seq): void {
-  while (progress.open[0] !== undefined && progress.open[0].end <= seq) {
-    progress.openBytes -= progress.open[0].bytes;
-    progress.open.shift();
+function releaseInflight(progress: FollowerProgress, seq: Seq): void {
+  while (progress.inflight[0] !== undefined && progress.inflight[0].end <= seq) {
+    progress.inflightBytes -= progress.inflight[0].bytes;
+    progress.inflight.shift();
   }
 }
 
 /** Resets the send window when replication restarts from another position. */
-function forgetOpen(progress: FollowerProgress): void {
-  progress.open.length = 0;
-  progress.openBytes = 0;
+function resetInflight(progress: FollowerProgress): void {
+  progress.inflight.length = 0;
+  progress.inflightBytes = 0;
 }
 
 function batchFrom(s: ReplicaState, role: Leading, from: Seq, last: Seq): Batch {
@@ -132,7 +133,7 @@ export function onAck(s: ReplicaState, role: Leading, from: PeerId, ack: Ack): v
   const progress = role.progress.get(from);
   if (progress === undefined || compareEpochs(ack.epoch, role.epoch) !== 0) return;
   // A duplicate ACK frees the window too: it confirms a retransmission.
-  closeOpen(progress, ack.seq);
+  releaseInflight(progress, ack.seq);
   if (ack.seq <= progress.matched || ack.seq > s.log.last.seq) return;
   progress.matched = ack.seq;
   advanceCommit(s, role);
@@ -150,7 +151,7 @@ export function onBehind(s: ReplicaState, role: Leading, from: PeerId, behind: B
   const here = s.log.epochAt(last.seq);
   const isEqual = here !== undefined && compareEpochs(here, last.epoch) === 0;
   progress.known = isEqual ? last.seq : commitIndex;
-  forgetOpen(progress);
+  resetInflight(progress);
   progress.lagging = progress.known + 1 < s.log.first;
   if (!progress.lagging) progress.next = Math.min(progress.known, s.log.last.seq) + 1;
 }
@@ -176,12 +177,12 @@ export function advanceCommit(s: ReplicaState, role: Leading): void {
     return role.progress.get(member.id)?.matched ?? 0;
   };
   for (;;) {
-    const lists = activeVoterSets(s);
+    const voterSets = activeVoterSets(s);
     let seq = s.log.last.seq;
-    for (const list of lists) seq = Math.min(seq, quorumSeq(list.voters, storedBy));
+    for (const set of voterSets) seq = Math.min(seq, quorumSeq(set.voters, storedBy));
     // Entries of older epochs commit only together with one of this epoch (Raft figure 8).
-    if (lists.length === 0 || seq <= s.commitIndex || seq < role.leaderSeq) return;
+    if (voterSets.length === 0 || seq <= s.commitIndex || seq < role.leaderSeq) return;
     commitTo(s, seq);
-    if (activeVoterSets(s).length === lists.length) return;
+    if (activeVoterSets(s).length === voterSets.length) return;
   }
 }

@@ -101,13 +101,13 @@ export function leaderRoute(s: ReplicaState): PeerId | null {
  * Messages that are not final and that the current leader may lack, in order. An established leader compares logs, so
  * it needs none that are in this peer's log.
  */
-function withoutPlace(s: ReplicaState): readonly Message[] {
-  const open = s.role.kind === 'following-provisionally' ? openMessages(s) : [];
+function unorderedMessages(s: ReplicaState): readonly Message[] {
+  const open = s.role.kind === 'following-provisionally' ? uncommittedMessages(s) : [];
   return [...open, ...s.pending.sendable()].filter(({ id }) => !s.ordering.places.has(id));
 }
 
 /** Messages in the log above the commit index. */
-function openMessages({ log, commitIndex }: ReplicaState): readonly Message[] {
+function uncommittedMessages({ log, commitIndex }: ReplicaState): readonly Message[] {
   const entries = log.slice(commitIndex + 1, log.last.seq);
   return entries.filter(({ kind }) => kind === 'message').map(messageOf);
 }
@@ -117,7 +117,7 @@ export function resubmit(s: ReplicaState): void {
   resubmitLater(s);
   const route = leaderRoute(s);
   if (route === null) return;
-  const messages = withoutPlace(s);
+  const messages = unorderedMessages(s);
   if (messages.length === 0) return;
   const bytes = messages.reduce((sum, message) => sum + framedBytes(message.body), 0);
   const secondHand = s.role.kind === 'following' && s.role.via !== null;
@@ -164,7 +164,7 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
  * which no other connected peer may have.
  */
 export function orderOwn(s: ReplicaState): void {
-  const open = s.role.kind === 'leading-provisionally' ? openMessages(s) : [];
+  const open = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];
   if (s.orderBacklog !== undefined) {
     // No disk lookup may overtake this order. None is needed: the predecessors are held (I11).
     const backlog = [...open, ...s.orderBacklog([...s.pending.sendable()])];
@@ -189,7 +189,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
       s,
       submit.messages.map((message) => ({ message, from, n: null })),
     );
-    askOn(s, from, submit.messages);
+    requestNext(s, from, submit.messages);
     return;
   }
   const direct =
@@ -202,7 +202,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
       s,
       submit.messages.map((message) => ({ message, from, n: null })),
     );
-    askOn(s, from, submit.messages);
+    requestNext(s, from, submit.messages);
   }
   // Otherwise there is no leader to forward to, and the author will resubmit.
 }
@@ -231,13 +231,13 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   if (held.length > 0) orderSubmissions(s, held);
   if (unknown.length === 0) return;
   // Registered before the lookup, so that the same offer from other peers is not looked up too.
-  const ids = s.wanted.add(from, unknown, s.now, mostOf(s, from));
+  const ids = s.wanted.add(from, unknown, s.now, wantLimitOf(s, from));
   if (s.log.first === 1) sendWant(s, from);
   else if (ids.length > 0) lookUp(s, ids, { kind: 'offer', from, ids });
 }
 
 /** The limit on ids requested from this peer. */
-function mostOf(s: ReplicaState, id: PeerId): number {
+function wantLimitOf(s: ReplicaState, id: PeerId): number {
   const peer = s.peers.get(id);
   return peer === undefined || isStranger(s, peer) ? STRANGERS_WANTED_MAX : Infinity;
 }
@@ -264,7 +264,7 @@ function ask(s: ReplicaState, from: PeerId, ids: readonly MessageId[]): void {
 }
 
 /** After messages arrive, requests the next ones that the same peer offered. */
-function askOn(s: ReplicaState, from: PeerId, messages: readonly Message[]): void {
+function requestNext(s: ReplicaState, from: PeerId, messages: readonly Message[]): void {
   const ids = messages.map(({ id }) => id);
   s.wanted.received(from, ids);
   sendWant(s, from);
@@ -340,7 +340,7 @@ export function onTentative(s: ReplicaState, from: PeerId, tentative: Tentative)
     s,
     tentative.messages.map((message, i) => ({ message, from, n: tentative.from + i })),
   );
-  askOn(s, from, tentative.messages);
+  requestNext(s, from, tentative.messages);
 }
 
 /** Whether a message is a duplicate, can be ordered now, lacks its predecessor, or needs a disk lookup. */
@@ -350,7 +350,7 @@ type Orderability = 'ordered' | 'fits' | 'gap' | 'unknown';
  * Classifies a message from memory alone. Fast path: if `after` is the author's last message in the log, the message
  * must be new, because a duplicate would come later in the log.
  */
-function judge(s: ReplicaState, message: Message): Orderability {
+function orderabilityOf(s: ReplicaState, message: Message): Orderability {
   const { log } = s;
   const { id, author, after } = message;
   // Without a quorum, an uncommitted log entry also gets a provisional position. All its predecessors are here.
@@ -375,7 +375,7 @@ export function orderSubmissions(s: ReplicaState, submissions: readonly Submissi
   const work = [...submissions].reverse();
   const unknown: Submission[] = [];
   for (let sub = work.pop(); sub !== undefined; sub = work.pop()) {
-    switch (judge(s, sub.message)) {
+    switch (orderabilityOf(s, sub.message)) {
       case 'ordered':
         break;
       case 'fits':
@@ -421,7 +421,7 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
   for (const sub of question.submissions) {
     const { id, after } = sub.message;
     if (inLog.has(id) || s.log.has(id)) continue;
-    const verdict = judge(s, sub.message);
+    const verdict = orderabilityOf(s, sub.message);
     if (verdict === 'fits' || after === null || inLog.has(after)) {
       take(s, sub);
       orderSubmissions(s, release(s, id));

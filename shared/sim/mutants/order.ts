@@ -119,7 +119,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/submission.ts',
-        find: "const open = s.role.kind === 'leading-provisionally' ? openMessages(s) : [];",
+        find: "const open = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];",
         replace: 'const open: readonly Message[] = [];',
       },
     ],

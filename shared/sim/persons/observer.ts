@@ -22,15 +22,15 @@ export class Observer {
   readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberGoneStep)[] }>();
 
   constructor(founder: PeerKey) {
-    this.roster = new Roster(founder, { isProven: SIGNED, verify });
+    this.roster = new Roster(founder, { isSigned: SIGNED, verify });
     this.profile = new GroupProfile(SIGNED, () => this.roster);
   }
 
   hear(message: Message): void {
     if (this.#seen.has(message.id) || !isControlRecord(message.body)) return;
     this.#seen.add(message.id);
-    this.profile.notePending(message);
-    this.roster.notePending(message);
+    this.profile.applyPending(message);
+    this.roster.applyPending(message);
   }
 
   /** Applies the log up to this length. Its first entry has seq 2. */
@@ -38,8 +38,8 @@ export class Observer {
     for (const entry of log.slice(this.applied, length)) {
       this.#seen.add(entry.id);
       if (!isControlRecord(entry.body)) continue;
-      this.profile.noteFinal(entry);
-      this.roster.noteFinal(entry);
+      this.profile.applyCommitted(entry);
+      this.roster.applyCommitted(entry);
     }
     this.applied = Math.max(this.applied, length);
   }

@@ -31,7 +31,7 @@ import {
   TEXT,
 } from '../../record/record.ts';
 
-const proof = { place: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
+const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
 
 /** A log led by peer 1: messages, voter sets (as arrays of peer ids) and elections. */
 export function story(...contents: readonly Content[]): Entry[] {

@@ -18,9 +18,9 @@ const core = { create: (start: ConstructorParameters<typeof Replica>[0]) => new 
 test('any simulator run can be recorded, parsed, drawn and narrated', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const facts: TraceEvent[] = [];
-    const witness = (fact: TraceEvent): void => void facts.push(fact);
+    const onTrace = (fact: TraceEvent): void => void facts.push(fact);
     const verdict = runSchedule({ ...core, found: foundGroup }, drawOptions(seed, 400), {
-      witness,
+      onTrace,
     });
     expect(verdict.failure).toBeNull();
     const timeline = timelineFromRecording(serializeRecording(facts));
@@ -43,7 +43,7 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
   runSchedule(run, options, { log: (line) => void logs[0]?.push(line) });
   runSchedule(run, options, {
     log: (line) => void logs[1]?.push(line),
-    witness: (fact) => void facts.push(fact),
+    onTrace: (fact) => void facts.push(fact),
   });
   expect(logs[0]?.length).toBeGreaterThan(400);
   expect(logs[1]?.join('\n')).toBe(logs[0]?.join('\n'));

@@ -20,7 +20,7 @@ const DOWNLOAD_MS = 60_000;
 
 /** `onJoined`: an invitation has been used. */
 export function createBridge(
-  worker: Pick<WorkerClient, 'ask' | 'hear'>,
+  worker: Pick<WorkerClient, 'ask' | 'subscribe'>,
   onJoined: () => void,
 ): LockstepBridge {
   const inWorker = Object.fromEntries(
@@ -32,7 +32,7 @@ export function createBridge(
   const read = (wanted: WantedFile) => worker.ask({ kind: 'file', wanted }) as Promise<File | null>;
   return {
     ...inWorker,
-    hear: (listener) => worker.hear(listener),
+    subscribe: (listener) => worker.subscribe(listener),
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
@@ -49,7 +49,7 @@ export function createBridge(
     acceptDeviceLink: (args) => inWorker.acceptDeviceLink(args).finally(onJoined),
     async saveFile(args) {
       const file = await read(args);
-      if (file === null) return REQUESTS.saveFile.unanswered(t.files.notHere);
+      if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
       download(file);
       // The browser shows where it went.
       return ok(null);

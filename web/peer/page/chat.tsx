@@ -49,7 +49,7 @@ function onJoined(): void {
 export function openChat(worker: WorkerClient, notifications: PageNotifications): ReactElement {
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
-  const takeUpdate = async (): Promise<void> => {
+  const installUpdate = async (): Promise<void> => {
     await saveDrafts();
     await worker.ask({ kind: 'close' });
     updates.take();
@@ -74,7 +74,7 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
       <ChatPage
         worker={worker}
         invitedTo={groupNameIn(link)}
-        onUpdate={() => void takeUpdate()}
+        onUpdate={() => void installUpdate()}
         onNotify={() => void notifications.accept()}
       />
     </ChatProvider>

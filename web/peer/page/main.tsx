@@ -49,11 +49,11 @@ function stop(obstacle: Obstacle): void {
   worker?.terminate();
   if (hasStopped) return;
   hasStopped = true;
-  const goOn = (): void => {
+  const proceed = (): void => {
     if (obstacle.kind === 'bad-parcel') forgetInvitation();
     reloadWith(obstacle.kind === 'other-tab' ? 'takes-over' : null);
   };
-  root.render(<ObstacleScreen obstacle={obstacle} onGoOn={goOn} />);
+  root.render(<ObstacleScreen obstacle={obstacle} onContinue={proceed} />);
 }
 
 function showRetired(): void {

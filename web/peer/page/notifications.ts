@@ -89,29 +89,29 @@ export class PageNotifications {
       if (isIphoneTab) useNotificationState.setState('needs-home-screen', true);
       return;
     }
-    this.#renew();
-    addEventListener('online', () => this.#renew());
-    addEventListener('visibilitychange', () => document.hidden || this.#renew());
+    this.#refreshState();
+    addEventListener('online', () => this.#refreshState());
+    addEventListener('visibilitychange', () => document.hidden || this.#refreshState());
   }
 
   /** Call it in a tap's handler: browsers ask only then. */
   async accept(): Promise<void> {
     if ((await Notification.requestPermission()) === 'granted')
       store({ vapid: null, removals: [] });
-    this.#renew();
+    this.#refreshState();
   }
 
   take(news: NotificationNews): void {
     if (!CAN_NOTIFY) return;
     if (news.kind === 'removals') {
       for (const one of news.removals) this.#removals.add(one);
-      this.#renew();
+      this.#refreshState();
     } else if (Notification.permission === 'granted' && stored() !== null) {
       void (news.kind === 'notify' ? show(news) : hide(news.group));
     }
   }
 
-  #renew(): void {
+  #refreshState(): void {
     this.#queue = this.#queue.then(async () => {
       const [state, target] = await this.#look().catch(() => ['only-while-open', null] as const);
       useNotificationState.setState(state, true);

@@ -7,16 +7,16 @@ import './screens.css';
 
 interface Props {
   readonly obstacle: Obstacle;
-  readonly onGoOn: () => void;
+  readonly onContinue: () => void;
 }
 
-export function ObstacleScreen({ obstacle, onGoOn }: Props): ReactElement {
+export function ObstacleScreen({ obstacle, onContinue }: Props): ReactElement {
   const { action, text, title } = pageTexts().obstacles[obstacle.kind];
   return (
     <main className="page-screen">
       <h1>{title}</h1>
       <p>{text}</p>
-      <button type="button" className="button button-primary" onClick={onGoOn}>
+      <button type="button" className="button button-primary" onClick={onContinue}>
         {action}
       </button>
       {obstacle.kind === 'no-storage' && <CopyLinkButton />}

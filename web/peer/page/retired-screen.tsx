@@ -7,13 +7,13 @@ import './screens.css';
 export function RetiredScreen({ onResume }: { readonly onResume: () => void }) {
   const [step, setStep] = useState<'moved' | 'resume'>('moved');
   const { action, text, title } = pageTexts().retired[step];
-  const goOn = (): void => (step === 'moved' ? setStep('resume') : onResume());
+  const proceed = (): void => (step === 'moved' ? setStep('resume') : onResume());
   return (
     <main className="page-screen" aria-live="polite">
       <h1>{title}</h1>
       <p>{text}</p>
       {step === 'moved' && <CopyLinkButton />}
-      <button key={step} type="button" className="button" onClick={goOn}>
+      <button key={step} type="button" className="button" onClick={proceed}>
         {action}
       </button>
     </main>

@@ -63,7 +63,7 @@ test('it is shown in its topic', async () => {
     args: { group: 'lake', topic: TRIP.id },
   });
   const conversation = conversationOf([], { numbering: 2, topic: TRIP.id });
-  fake.answers.snapshot = { ...fake.answers.snapshot, conversation, waiting: [late] };
+  fake.answers.snapshot = { ...fake.answers.snapshot, conversation, pending: [late] };
   fake.emit('rows-changed', { ...changeTo(), numbering: 2 });
   await expect.poll(() => state().destination).toMatchObject({ place: 1 });
 });
@@ -86,5 +86,5 @@ test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([
   const tapped = await tapOn('late');
   await act(tapped);
   tapped.fake.emit('message-accepted', LATE);
-  expect(tapped.state()).toMatchObject({ conversation: { waiting: [LATE] }, destination: null });
+  expect(tapped.state()).toMatchObject({ conversation: { pending: [LATE] }, destination: null });
 });

@@ -44,7 +44,7 @@ function followMessage(
   function advance(state: ChatState): void {
     if (!isInGroup(state) || state.phase.kind !== 'open') return;
     const { conversation } = state;
-    const pending = conversation.waiting.find(({ id }) => id === message);
+    const pending = conversation.pending.find(({ id }) => id === message);
     const found = pending ?? messageById(state, message) ?? null;
     const topic = topicById(state, found?.topic)?.id;
     if (found === null) {

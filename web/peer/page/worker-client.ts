@@ -43,7 +43,7 @@ export class WorkerClient {
   }
 
   /** Returns the function that unsubscribes. */
-  hear(listener: (event: RendererEvent) => void): () => void {
+  subscribe(listener: (event: RendererEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }

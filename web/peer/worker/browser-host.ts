@@ -118,7 +118,7 @@ export class BrowserHost {
       manager,
       store,
       version,
-      neighbours: NO_DISCOVERY,
+      discovery: NO_DISCOVERY,
       region: facts.language,
       prefill: facts.acceptedAs === null ? {} : { name: facts.acceptedAs },
       capabilities: {
@@ -138,7 +138,7 @@ export class BrowserHost {
     this.#session = windowSession;
     const applySettings = (): void => {
       speak();
-      manager.renew();
+      manager.applySettings();
       void room.evictToLimit();
     };
     const computer = createSystemHandlers({ applySettings, manager, room, store, windowSession });

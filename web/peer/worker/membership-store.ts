@@ -78,7 +78,7 @@ async function openRestored(
   await empty.value.saveMetadata(kept.metadata);
   // Before admission there is only the key, for which the invitation may be used up already.
   // One transaction: with the group stored, the log no longer counts as empty.
-  if (kept.group !== null) await empty.value.branch(kept.group, 0, restoringOps(kept));
+  if (kept.group !== null) await empty.value.saveFork(kept.group, 0, restoringOps(kept));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
@@ -131,10 +131,10 @@ function guarded(
       record.setGroup(group);
       return inTurn(() => log.saveGroup(group, first));
     },
-    branch(group, keep, ops) {
+    saveFork(group, keep, ops) {
       record.setGroup(group);
       record.apply(ops);
-      return inTurn(() => log.branch(group, keep, ops));
+      return inTurn(() => log.saveFork(group, keep, ops));
     },
     write(write) {
       record.apply(write.ops);

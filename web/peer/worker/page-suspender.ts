@@ -1,5 +1,5 @@
 /** Suspends the peers of a hidden page, as the app does before the computer sleeps. A suspended page has no socket and no timer. */
-import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
+import type { GroupSession } from '../../../main/peer/groups/open-group.ts';
 import type { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
 
 /** A look at another app should not cost the connections. Also the interval at which a busy page is checked, milliseconds. */
@@ -10,7 +10,7 @@ export const UNFINISHED_MS_MAX = 10 * 60_000;
 /** Why a group has to run in a hidden page. `unfinished` counts for a limited time, `needed` while it lasts. */
 export type Demand = 'none' | 'unfinished' | 'needed';
 
-type GroupFacts = Pick<OpenGroup, 'hasConnectedPeer' | 'phase' | 'status' | 'unreplicatedFiles'>;
+type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'unreplicatedFiles'>;
 
 export function demandOf(group: GroupFacts): Demand {
   const { hasConnectedPeer, phase, status } = group;

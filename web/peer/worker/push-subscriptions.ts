@@ -1,6 +1,6 @@
 /** Gives each group's peer the page's push subscription with the user's choices for that group, and reports removals. */
 import type { GroupListener } from '../../../main/peer/groups/group-manager.ts';
-import type { OpenGroup } from '../../../main/peer/groups/open-group.ts';
+import type { GroupSession } from '../../../main/peer/groups/open-group.ts';
 import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -30,16 +30,16 @@ export class PushSubscriptions implements GroupListener {
 
   attach(folder: string, { push }: Peer): void {
     this.#peers.set(folder, { push, given: '' });
-    this.renew();
+    this.resumeServing();
   }
 
   take(message: PushTargetMessage): void {
     this.#page = message;
-    this.renew();
+    this.resumeServing();
   }
 
   /** Whether the user expects notifications of this group that no member can push. */
-  needsPage({ ref, status }: Pick<OpenGroup, 'ref' | 'status'>): boolean {
+  needsPage({ ref, status }: Pick<GroupSession, 'ref' | 'status'>): boolean {
     const level = this.#store.group(ref)?.announced ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
     const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
@@ -48,7 +48,7 @@ export class PushSubscriptions implements GroupListener {
     return others.length > 0 && !canBeRung;
   }
 
-  renew(): void {
+  resumeServing(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();

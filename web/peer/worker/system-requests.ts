@@ -24,9 +24,9 @@ export interface SystemHandlerOptions {
 
 /** The fallback answer of each request, for those whose capability a browser lacks. */
 const UNANSWERED = Object.fromEntries(
-  Object.entries(SYSTEM_REQUESTS).map(([name, { unanswered }]) => [
+  Object.entries(SYSTEM_REQUESTS).map(([name, { fallback }]) => [
     name,
-    () => unanswered(t.errors.internal),
+    () => fallback(t.errors.internal),
   ]),
 ) as unknown as SystemAnswers;
 

@@ -6,7 +6,7 @@ import { findTopicByName } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
-import { badCommand, refusedCommand } from '../../../peer/node/commands/outbox.ts';
+import { badCommandAsync, badCommand } from '../../../peer/node/commands/outbox.ts';
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
@@ -62,7 +62,7 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
       v.object({ topic: text, name: text }, MISSING),
       (fields, { peer, ref }) => {
         const topic = knownTopic(peer, fields.topic);
-        if (topic === undefined) return badCommand(NO_TOPIC);
+        if (topic === undefined) return badCommandAsync(NO_TOPIC);
         return peer.topics.renameTopic({ topic, name: fields.name }, ref);
       },
     ),
@@ -70,7 +70,7 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
       v.object({ topic: text, on }, MISSING),
       (fields, { peer, ref }) => {
         const topic = knownTopic(peer, fields.topic);
-        if (topic === undefined) return badCommand(NO_TOPIC);
+        if (topic === undefined) return badCommandAsync(NO_TOPIC);
         return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
       },
     ),
@@ -106,7 +106,7 @@ async function replyWithResult(
   { events, peer, ref }: JsonCommandContext,
 ): Promise<Result<null, PeerError>> {
   const result = await peer.lists.resultOf(message);
-  if (result === null) return refusedCommand(NO_LIST);
+  if (result === null) return badCommand(NO_LIST);
   const { list, seq, text } = result;
   const options = list.options.map((one) => {
     return {

@@ -68,7 +68,7 @@ test('a thief who keeps a copy and lets the device move away can’t come back w
   cpSync(laptop.root, copy.root, { recursive: true });
   await laptop.start();
   await laptop.untilSettled('Choir');
-  await laptop.devices.moveAway({ isOn: true });
+  await laptop.devices.retireThisDevice({ isOn: true });
   await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
   await until(() =>
     expect(ben.status('Choir').members.find((one) => one.key === key)?.retired).toBe(true),
@@ -140,7 +140,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   });
   await phone.quit();
   await thief.startGroup('Plant');
-  thief.devices.renew = () => {};
+  thief.devices.scheduleReconcile = () => {};
   const planted = peerIn(thief, 'Plant');
   await plant(laptop, desktop, thief, { [planted.status().key]: { id, proof } });
   await desktop.untilSettled('Plant');

@@ -30,6 +30,6 @@ export function signClaim(secret: string, group: string, key: PeerKey): DeviceCl
   return { id: publicKey, proof: base64UrlOf(sign(signedBytes(group, key))) };
 }
 
-export function isProven({ id, proof }: DeviceClaim, group: string, key: PeerKey): boolean {
+export function isValidClaim({ id, proof }: DeviceClaim, group: string, key: PeerKey): boolean {
   return verifySignature(id, signedBytes(group, key), bytesOfBase64Url(proof));
 }

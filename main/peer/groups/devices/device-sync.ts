@@ -71,7 +71,7 @@ export class DeviceSync {
   }
 
   /** Schedules a reconciliation. */
-  renew(delayMs = SETTLE_MS): void {
+  scheduleReconcile(delayMs = SETTLE_MS): void {
     if (!this.#deps.manager.hasEnded) this.#due.within(delayMs);
   }
 
@@ -117,7 +117,7 @@ export class DeviceSync {
     if (!deviceStore.state.isMoving) return;
     await retirement.handOver(memberships.all());
     const isAnyNear = memberships.all().some(({ group }) => group.hasConnectedPeer);
-    if (isAnyNear) this.renew(HAND_OVER_MS);
+    if (isAnyNear) this.scheduleReconcile(HAND_OVER_MS);
   }
 
   #hear(ref: GroupRef, { author: key, content: note, seq }: Heard<DeviceNote>): 'done' | 'later' {

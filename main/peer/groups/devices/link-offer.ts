@@ -11,7 +11,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { Alarm } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupPeer } from '../peer-handle.ts';
-import { refusalText, refusal } from '../window/error-text.ts';
+import { refusalText, notReady } from '../window/error-text.ts';
 import {
   type DeviceNote,
   type DeviceProfile,
@@ -102,7 +102,7 @@ export class LinkOffer {
     const made = await peer.membership.makeInvite({ until, uses: 1 });
     if (!made.ok) return made;
     const read = readInvite(made.value.link ?? '');
-    if (!read.ok) return refusal(read.error);
+    if (!read.ok) return notReady(read.error);
     return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
   }
 

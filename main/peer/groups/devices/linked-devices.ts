@@ -4,9 +4,9 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import { ALL_INTERFACES } from '../window/onboarding-defaults.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import { OfferedGroups } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
@@ -85,13 +85,13 @@ export class LinkedDevices {
     return this.#store.state.groups[ref]?.offeredBy ?? [];
   }
 
-  renew(): void {
-    this.#sync.renew();
+  scheduleReconcile(): void {
+    this.#sync.scheduleReconcile();
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
     this.#offered.addAgain(offers);
-    this.#sync.renew(0);
+    this.#sync.scheduleReconcile(0);
     return this.#store.save();
   }
 
@@ -116,10 +116,10 @@ export class LinkedDevices {
     const refused = await this.#sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);
-    return refusal(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
+    return notReady(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
   }
 
-  moveAway(isOn: boolean): void {
+  retireThisDevice(isOn: boolean): void {
     this.#store.state.isMoving = isOn;
     this.#retirement.stopHandingOver();
     this.#commit();
@@ -138,7 +138,7 @@ export class LinkedDevices {
     const { state } = this.#store;
     delete state.groups[ref];
     state.withheld = state.withheld.filter((each) => each !== ref);
-    const isKept = ({ hasMembershipEnded, ref }: OpenGroup): boolean =>
+    const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#options.manager.list().some(isKept))
       this.#store.replace(freshDeviceState(newSelf(this.#options, state.self.name)));

@@ -6,7 +6,7 @@ import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
@@ -30,7 +30,7 @@ export interface LinkingDeps extends DeviceOptions {
   readonly memberships: Memberships;
   readonly offers: Pick<GroupOffers, 'make'>;
   readonly offered: Pick<OfferedGroups, 'add'>;
-  readonly sync: Pick<DeviceSync, 'renew' | 'run'>;
+  readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
   readonly pairing: Pairing;
 }
 
@@ -195,7 +195,7 @@ export class Linking {
     const { servePage, site } = this.#deps;
     if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (route !== 'wifi' || servePage === undefined) return ok('');
-    if (network.machineHosts().length === 0) return refusal(t.devices.offer.noNetwork);
+    if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);
     const page = await servePage(PAIRING_REF);
     return page.ok ? ok(`${page.value}#`) : page;
   }
@@ -234,7 +234,7 @@ export class Linking {
       return false;
     }
     if (deviceStore.state.withheld.length > 0) this.#outcome = { kind: 'sharing' };
-    sync.renew(0);
+    sync.scheduleReconcile(0);
     return true;
   }
 }

@@ -6,7 +6,7 @@ import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { inviteGroupId, joinParams } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { isProven } from './device-key.ts';
+import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import { revokeIssued } from './group-offers.ts';
@@ -78,7 +78,7 @@ export class OfferedGroups {
     const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
     if (arrived !== undefined) {
       for (const [key, claim] of Object.entries(offer.keys ?? {}))
-        if (isProven(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
+        if (isValidClaim(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
       if (!isTrusted) return true;
       stateNotes.adopt(arrived, offer);
       for (const earlier of here)

@@ -15,7 +15,7 @@ import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
@@ -144,8 +144,8 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return (await this.#load()).retire(ids);
   }
 
-  async moveAway({ isOn }: Args<'moveAway'>): Promise<null> {
-    (await this.#load()).moveAway(isOn);
+  async retireThisDevice({ isOn }: Args<'retireThisDevice'>): Promise<null> {
+    (await this.#load()).retireThisDevice(isOn);
     return null;
   }
 
@@ -185,9 +185,9 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return this.#linked?.close();
   }
 
-  renew(): void {
-    const hasSibling = ({ readMarkSync }: OpenGroup): boolean => readMarkSync.hasOtherDevice;
-    if (this.#linked !== null) this.#linked.renew();
+  scheduleReconcile(): void {
+    const hasSibling = ({ readMarkSync }: GroupSession): boolean => readMarkSync.hasOtherDevice;
+    if (this.#linked !== null) this.#linked.scheduleReconcile();
     else if (this.#options.manager.list().some(hasSibling)) void this.#load();
   }
 

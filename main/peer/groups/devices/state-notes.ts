@@ -7,7 +7,7 @@ import { isDeepEqual } from '../../deep-equal.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
-import { isProven, signClaim } from './device-key.ts';
+import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import { isConnected, type Membership } from './memberships.ts';
@@ -91,7 +91,7 @@ export class StateNotes {
   /** Learns which device a note's author is. A key's first proven claim counts. */
   identify({ record, state }: Membership, key: PeerKey, { device, proof }: StateNote): void {
     const claim = { id: device.id, proof };
-    if (!(key in state.keys) && isProven(claim, record.group, key)) state.keys[key] = claim;
+    if (!(key in state.keys) && isValidClaim(claim, record.group, key)) state.keys[key] = claim;
   }
 
   /** Applies another device's note; `seq` is null while it is pending. */
@@ -125,6 +125,6 @@ export class StateNotes {
       if (isMuted !== (before.topics[topic]?.isMuted ?? false))
         store.muteTopic(ref, topic, isMuted);
     }
-    void group.count();
+    void group.recountUnread();
   }
 }

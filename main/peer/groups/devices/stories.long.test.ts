@@ -47,7 +47,7 @@ function untilUnread(app: TestApp, unread: number): Promise<void> {
 async function untilFinal(app: TestApp, text: string): Promise<void> {
   await until(() => expect(app.texts('Choir')).toContain(text));
   await app.untilSettled('Choir');
-  await until(() => expect(app.group('Choir').view().waiting).toEqual([]));
+  await until(() => expect(app.group('Choir').snapshot().pending).toEqual([]));
 }
 
 describe('staying in step', () => {
@@ -82,7 +82,7 @@ describe('staying in step', () => {
     expect(await desktop.devices.sendReadMarks()).toBe(true);
     await desktop.untilSettled('Choir');
     await until(() =>
-      expect(desktop.group('Choir').view().conversation.seq).toBe(ben.status().commit),
+      expect(desktop.group('Choir').snapshot().conversation.seq).toBe(ben.status().commit),
     );
     desktop.read('Choir');
     expect(await desktop.devices.sendReadMarks()).toBe(false);
@@ -127,7 +127,7 @@ describe('staying in step', () => {
     await untilFinal(desktop, 'Nobody has read this');
     await laptop.start();
     await untilFinal(desktop, 'Written on the train');
-    await desktop.group('Choir').count();
+    await desktop.group('Choir').recountUnread();
     expect(desktop.card('Choir').unread).toBe(1);
   });
 
@@ -324,7 +324,7 @@ describe('retiring', () => {
       await until(() =>
         expect(manager.list().map((group) => group.hasMembershipEnded)).toEqual([true, true]),
       );
-      expect(JSON.stringify(manager.list().map((group) => group.view()))).not.toContain(
+      expect(JSON.stringify(manager.list().map((group) => group.snapshot()))).not.toContain(
         'After the theft',
       );
     }
@@ -379,7 +379,7 @@ describe('retiring', () => {
 
     const back = await restart();
     await until(() => expect(group.hasMembershipEnded).toBe(true));
-    expect(JSON.stringify(group.view())).toContain('Meanwhile');
+    expect(JSON.stringify(group.snapshot())).toContain('Meanwhile');
     await finalAt(back, unaware.messages.sendMessage('Going on'));
     expect(unaware.status().members.find((member) => member.key === key)?.retired).toBe(true);
   });

@@ -1,6 +1,6 @@
 /** Whom a device believes after a retirement. */
 import { expect, test } from 'vitest';
-import { createDeviceKey, isProven, signClaim } from './device-key.ts';
+import { createDeviceKey, isValidClaim, signClaim } from './device-key.ts';
 import { trustOf } from './trust.ts';
 
 /** A name that begins with `-` is retired there. `a > b`: b has passed on the offer of a. */
@@ -56,8 +56,8 @@ test('a claim proves one key in one group, for the device that has signed it', (
   const [{ secret }, other] = [createDeviceKey(), createDeviceKey()];
   const [id, key] = ['a'.repeat(32), 'b'.repeat(64)];
   const claim = signClaim(secret, id, key);
-  expect(isProven(claim, id, key)).toBe(true);
-  expect(isProven(claim, 'c'.repeat(32), key)).toBe(false);
-  expect(isProven(claim, id, 'c'.repeat(64))).toBe(false);
-  expect(isProven({ ...claim, id: other.id }, id, key)).toBe(false);
+  expect(isValidClaim(claim, id, key)).toBe(true);
+  expect(isValidClaim(claim, 'c'.repeat(32), key)).toBe(false);
+  expect(isValidClaim(claim, id, 'c'.repeat(64))).toBe(false);
+  expect(isValidClaim({ ...claim, id: other.id }, id, key)).toBe(false);
 });

@@ -6,7 +6,7 @@ import { bytesOfBase64Url, hexOf } from '../../bytes.ts';
 import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import { inviteGroupId } from '../opening.ts';
 import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -31,7 +31,7 @@ export interface Received extends Contact {
 export type ChatState = 'joined' | 'offered' | 'joining';
 
 export interface FoundChat {
-  readonly group: OpenGroup;
+  readonly group: GroupSession;
   readonly id: string;
   readonly state: ChatState;
 }
@@ -122,7 +122,7 @@ export class ChatFinder {
   }
 
   /** The user's group with this id, open or not, or the pending join to it. */
-  listed(id: string): OpenGroup | null {
+  listed(id: string): GroupSession | null {
     const { manager, settings } = this.#deps;
     const stored =
       settings.groups().find(({ group }) => group === id) ??
@@ -202,7 +202,7 @@ export function stateOf({ status }: Running): ChatState | null {
   return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
 }
 
-export function isUnopened({ phase }: OpenGroup): boolean {
+export function isUnopened({ phase }: GroupSession): boolean {
   return phase.kind === 'opening' || phase.kind === 'joining';
 }
 

@@ -12,7 +12,7 @@ import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinParams, startParams } from '../opening.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
 
@@ -34,18 +34,18 @@ export async function foundChat(
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
   const entered = await manager.enter(ref, { ...opening, anywhere, isChat: true }, true);
-  if (!entered.ok) return refusal(entered.error.message);
+  if (!entered.ok) return notReady(entered.error.message);
   const chat = runningOf(manager.get(ref));
-  if (chat === null) return refusal(t.errors.notOpen);
+  if (chat === null) return notReady(t.errors.notOpen);
   const begun = await begin(chat, contact);
   if (!begun.ok) {
     await manager.leavePermanently(chat.group);
-    return refusal(t.errors.notOpen);
+    return notReady(t.errors.notOpen);
   }
   const friends = settings.group(via.group.ref)?.friends;
   if (friends !== undefined) settings.setInviteReach(ref, friends);
   // The shared group has made that choice.
-  settings.note(ref, { isMailboxDecided: true });
+  settings.updateGroupLater(ref, { isMailboxDecided: true });
   return ok(chat);
 }
 
@@ -69,7 +69,7 @@ export async function joinChat(
   { invitation, person, via }: Received,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(invitation.link);
-  if (!parsed.ok) return refusal(t.invitation.damaged);
+  if (!parsed.ok) return notReady(t.invitation.damaged);
   const staysOut = via.status.mailbox?.state === 'opted-out';
   // The names in a link are not authenticated.
   const name = nameOf(person, via.status);
@@ -78,7 +78,7 @@ export async function joinChat(
   const through = { seeds: [], invite, code: null };
   const opening = joinParams(wished, through);
   const entered = await manager.enter(ref, opening, true);
-  if (!entered.ok) return refusal(entered.error.message);
+  if (!entered.ok) return notReady(entered.error.message);
   if (settings.group(ref) === null) {
     settings.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
   }

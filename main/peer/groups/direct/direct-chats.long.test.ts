@@ -155,7 +155,7 @@ test.each([
   for (const [app, , to] of sides) {
     const files = app
       .group(to)
-      .view()
+      .snapshot()
       .conversation.rows.flatMap((row) => (row.kind === 'text' && row.file?.size) || []);
     expect(files).toEqual([3, 3]);
     // An invitation that arrives after its sender has joined the other chat shows until its withdrawal arrives.
@@ -248,7 +248,7 @@ test('with the shared group’s mailbox, two who are never online together get i
     await work();
     await until(async () => {
       await app.manager.flushMail();
-      expect([app.manager.onlyHere, app.manager.hasUnpostedJoin]).toEqual([[], false]);
+      expect([app.manager.unreplicated, app.manager.hasUnpostedJoin]).toEqual([[], false]);
     });
     await app.quit();
   };

@@ -17,13 +17,13 @@ import { base64UrlOf } from '../../bytes.ts';
 import { monotonicNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { ComposerState } from '../window/composer-state.ts';
 import {
@@ -53,7 +53,7 @@ export interface DirectServiceDeps {
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };
-  readonly notifier: Pick<Notifier, 'invitedToChat'>;
+  readonly notifier: Pick<Notifier, 'onChatInvitation'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
   /** The page server for phones; null in a browser. */
   readonly pages: {
@@ -109,7 +109,7 @@ export class DirectService {
   writeTo({ group, who }: Args<'writeTo'>): Promise<Outcome> {
     return this.#command(async (finder) => {
       const via = finder.groups.find((one) => one.group.ref === group);
-      if (via === undefined) return refusal(t.errors.notOpen);
+      if (via === undefined) return notReady(t.errors.notOpen);
       const contact = { via, person: who };
       const [known] = finder.chatsWith(contact);
       if (known !== undefined) return this.#show(ok(known.group.ref));
@@ -125,7 +125,7 @@ export class DirectService {
       const received = finder.received.find(
         (one) => one.invitation.chat === chat && finder.isUsable(one),
       );
-      if (received === undefined) return refusal(t.direct.isGone);
+      if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
       this.#inbox.answer(received.via, received.invitation, 'ignored');
       if (answer === 'block') this.#inbox.setBlocked(received.via, received.person, true);
@@ -136,7 +136,7 @@ export class DirectService {
   unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
     return this.#command((finder) => {
       const via = finder.groups.find((one) => one.group.ref === group);
-      if (via === undefined) return refusal(t.errors.notOpen);
+      if (via === undefined) return notReady(t.errors.notOpen);
       for (const blocked of finder.blocksOn({ via, person: who })) {
         this.#inbox.setBlocked(blocked.via, blocked.person, false);
       }
@@ -156,7 +156,7 @@ export class DirectService {
   }
 
   /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
-  async announceLeaving(group: OpenGroup): Promise<void> {
+  async announceLeaving(group: GroupSession): Promise<void> {
     const chat = runningOf(group);
     if (chat === null || stateOf(chat) !== 'joined') return;
     for (const { person, via } of this.#finder().partnersIn(chat)) {
@@ -172,7 +172,7 @@ export class DirectService {
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
     return this.#reconciler.command(async () => {
       const outcome = await work(this.#finder());
-      this.#renewView();
+      this.#updateView();
       return outcome;
     });
   }
@@ -186,7 +186,8 @@ export class DirectService {
     const { person, via } = contact;
     const servesPage = this.#deps.pages?.isServing(via.group.ref) === true;
     const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
-    if (obstacle !== null) return refusal(t.direct.obstacles[obstacle](nameOf(person, via.status)));
+    if (obstacle !== null)
+      return notReady(t.direct.obstacles[obstacle](nameOf(person, via.status)));
     const chat = await foundChat(this.#deps, contact);
     return chat.ok ? ok(chat.value.group.ref) : chat;
   }
@@ -218,7 +219,7 @@ export class DirectService {
     for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
-    this.#renewView();
+    this.#updateView();
   }
 
   /** The two people keep the colours that they have in the group where the chat began. */
@@ -370,10 +371,10 @@ export class DirectService {
     const [sender, now] = [`${via.id} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
     this.#notifiedAt.set(sender, now);
-    this.#deps.notifier.invitedToChat(via.group.ref, nameOf(person, via.status));
+    this.#deps.notifier.onChatInvitation(via.group.ref, nameOf(person, via.status));
   }
 
-  #renewView(): void {
+  #updateView(): void {
     const { manager } = this.#deps;
     const finder = this.#finder();
     const unanswered = finder.unanswered();

@@ -27,7 +27,7 @@ export function provenChatOf(note: InvitationNote, via: string, author: PeerKey)
   const link = parseInvite(note.link);
   if (!link.ok) return null;
   const founder = link.value.ticket.invite.maker;
-  const roots = { founder, salt: bytesOfHex(note.salt), branch: null };
+  const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
   if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.group)) return null;
   const chat = hexOf(link.value.group);
   const claim = { group: chat, device: founder, chat: via, person: author };

@@ -38,14 +38,14 @@ export async function ownTextsIn(
   source: UserCommands,
 ): Promise<Text[]> {
   // Taken first: a message that becomes final meanwhile is then found twice, and not missed.
-  const { waiting } = group.view();
+  const { pending } = group.snapshot();
   const texts = new Map<MessageId, Text>();
   for (let from = 1; ; from += PAGE_ROWS) {
     const rows = await source.loadRows({ from, limit: PAGE_ROWS });
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
-  for (const { id, said } of waiting) {
+  for (const { id, said } of pending) {
     if (said.kind === 'text' && !texts.has(id)) texts.set(id, { ...said, id });
   }
   const own: Text[] = [];

@@ -29,23 +29,23 @@ function send(text: string): (known: SendOutcome) => Promise<unknown> {
 }
 
 test("the composer's text is the stored draft until the user types", () => {
-  expect(unsent.words()).toBe('begun');
-  unsent.setWords('typed');
-  expect([unsent.words(), stored]).toEqual(['typed', 'typed']);
+  expect(unsent.text()).toBe('begun');
+  unsent.setText('typed');
+  expect([unsent.text(), stored]).toEqual(['typed', 'typed']);
 });
 
 test('a submitted text stays stored until it is accepted, but leaves the composer', async () => {
   const settle = send('hello');
-  unsent.setWords('');
-  expect([unsent.words(), stored]).toEqual(['', 'hello']);
+  unsent.setText('');
+  expect([unsent.text(), stored]).toEqual(['', 'hello']);
   await settle(ok('id'));
-  expect([unsent.words(), stored]).toEqual(['', '']);
+  expect([unsent.text(), stored]).toEqual(['', '']);
 });
 
 test('several submitted texts are stored in order, before what was typed since', async () => {
   const first = send('one');
   const second = send('two');
-  unsent.setWords('three');
+  unsent.setText('three');
   expect(stored).toBe('one\ntwo\nthree');
   await second(ok('id'));
   expect(stored).toBe('one\nthree');
@@ -56,10 +56,10 @@ test('several submitted texts are stored in order, before what was typed since',
 test('refused texts return to the composer in order', async () => {
   const first = send('one');
   const second = send('two');
-  unsent.setWords('and more');
+  unsent.setText('and more');
   await first(refusal);
   await second(refusal);
-  expect([unsent.words(), stored]).toEqual(['one\ntwo\nand more', 'one\ntwo\nand more']);
-  unsent.setWords('as the composer has them');
+  expect([unsent.text(), stored]).toEqual(['one\ntwo\nand more', 'one\ntwo\nand more']);
+  unsent.setText('as the composer has them');
   expect(stored).toBe('as the composer has them');
 });

@@ -29,12 +29,12 @@ export class Drafts {
   }
 
   /** The text that the composer should show. */
-  words(): string {
+  text(): string {
     return joined([...this.#returned, this.#words]);
   }
 
   /** Records the composer's current text. */
-  setWords(words: string): void {
+  setText(words: string): void {
     this.#returned = [];
     this.#words = words;
     this.#save();
@@ -61,7 +61,7 @@ export class Drafts {
   }
 
   #save(): void {
-    this.#drafts.saveDraft(this.#group, joined([...this.#leaving, this.words()]), this.#topic);
+    this.#drafts.saveDraft(this.#group, joined([...this.#leaving, this.text()]), this.#topic);
   }
 }
 

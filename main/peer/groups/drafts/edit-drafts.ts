@@ -3,7 +3,7 @@ import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
 export function mayBringDeletion(event: GroupEvent): boolean {
@@ -18,7 +18,7 @@ export function mayBringDeletion(event: GroupEvent): boolean {
  */
 export async function dropDeletedEdits(
   store: SettingsStore,
-  group: OpenGroup | null,
+  group: GroupSession | null,
 ): Promise<void> {
   if (group === null) return;
   const { ref } = group;
@@ -32,8 +32,8 @@ export async function dropDeletedEdits(
   }
 }
 
-async function isDeleted(group: OpenGroup, message: MessageId): Promise<boolean> {
-  const waiting = foldPending(group.view().waiting).rows;
+async function isDeleted(group: GroupSession, message: MessageId): Promise<boolean> {
+  const pending = foldPending(group.snapshot().pending).rows;
   const final = (await group.commands?.findMessages({ messages: [message] })) ?? [];
-  return [...waiting, ...final].some(({ id, kind }) => id === message && kind === 'erased');
+  return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

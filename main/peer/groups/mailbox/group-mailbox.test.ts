@@ -33,7 +33,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const record = {};
   const mailbox = new GroupMailbox('group', {
     ...{ supply, log: SILENT, changed: () => {} },
-    store: { group: () => record, note: (_, note) => Object.assign(record, note) },
+    store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({
       status: () => status,
       whenRunning: async () => ({ mailbox: { chooseRelays } }),

@@ -11,7 +11,7 @@ import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupPeer, PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { localised, refusal } from '../window/error-text.ts';
+import { localised, notReady } from '../window/error-text.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */
@@ -20,7 +20,7 @@ const REPLACEMENT_INTERVAL_MS = 86_400_000;
 export interface GroupMailboxOptions {
   /** Null if this app stays out of every mailbox. */
   readonly supply: Pick<RelaySupply, 'findWorking' | 'isCandidate' | 'probe'> | null;
-  readonly store: Pick<SettingsStore, 'group' | 'note'>;
+  readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
   readonly log: Logger;
   /** The group's peer, also while it is joining. */
   readonly peer: () => PeerHandle | null;
@@ -40,14 +40,14 @@ export class GroupMailbox implements MailboxAnswers {
   async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
     const { peer, supply } = this.#options;
     const status = peer()?.status();
-    if (status === undefined) return refusal(t.errors.notOpen);
+    if (status === undefined) return notReady(t.errors.notOpen);
     // Checked here as well as by the peer, because probing already contacts relays.
-    if (!mayChooseRelays(status)) return refusal(t.mailbox.onlyAdmins([]));
-    if (supply === null) return refusal(t.mailbox.unavailable);
-    if (status.mailbox?.state === 'opted-out') return refusal(t.mailbox.standing.out);
+    if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
+    if (supply === null) return notReady(t.mailbox.unavailable);
+    if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
     const relays = own === null ? ok(await supply.findWorking([])) : await checkOwn(own, supply);
-    if (!relays.ok) return refusal(relays.error);
-    if (relays.value.length === 0) return refusal(t.mailbox.nonePasses);
+    if (!relays.ok) return notReady(relays.error);
+    if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
   }
 
@@ -60,7 +60,7 @@ export class GroupMailbox implements MailboxAnswers {
   }
 
   dismissMailboxOffer(): null {
-    this.#options.store.note(this.#ref, { isMailboxDecided: true });
+    this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
     this.#options.changed();
     return null;
   }
@@ -78,7 +78,7 @@ export class GroupMailbox implements MailboxAnswers {
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // A group whose admin switches the mailbox off gets no offer to switch it on.
-    this.#options.store.note(this.#ref, { isMailboxDecided: true });
+    this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
@@ -101,7 +101,7 @@ export class GroupMailbox implements MailboxAnswers {
     const now = Date.now();
     const checkedAt = store.group(this.#ref)?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
-    store.note(this.#ref, { relaysCheckedAt: now });
+    store.updateGroupLater(this.#ref, { relaysCheckedAt: now });
 
     const probes = await Promise.all(suspects.map(({ url }) => supply.probe(url)));
     const failing = probes
@@ -123,7 +123,7 @@ export class GroupMailbox implements MailboxAnswers {
     command: (peer: GroupPeer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
     const peer = await this.#options.peer()?.whenRunning();
-    if (peer === undefined) return refusal(t.errors.notOpen);
+    if (peer === undefined) return notReady(t.errors.notOpen);
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);
   }

@@ -11,7 +11,7 @@ import type { GroupRecord } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
 export interface GroupMarksOptions {
-  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'update'>;
+  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupNow'>;
   readonly markAllRead: () => void;
   readonly emit: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -94,7 +94,7 @@ export class GroupMarks implements MarkAnswers {
   }
 
   #set(marks: GroupChange): void {
-    this.#options.store.update(this.#ref, marks);
+    this.#options.store.updateGroupNow(this.#ref, marks);
     this.#options.changed();
   }
 }

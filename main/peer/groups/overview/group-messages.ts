@@ -23,12 +23,12 @@ import {
   searchableTextOf,
 } from '../../../../shared/view/search-text.ts';
 import { startOf } from '../../view/search-query.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 
 /** How much of a text is sent after its first mark, UTF-16 units. More than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<OpenGroup, 'commands' | 'ref' | 'view'>;
+type Source = Pick<GroupSession, 'commands' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
@@ -36,9 +36,9 @@ export async function findInGroup(
   ids: readonly MessageId[],
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly erased: readonly MessageId[] }> {
   const final = (await group.commands?.findMessages({ messages: ids })) ?? [];
-  const { status, waiting } = group.view();
+  const { status, pending } = group.snapshot();
   const wanted = new Set(ids);
-  const rows = currentRows(final, foldPending(waiting)).filter(({ id }) => wanted.has(id));
+  const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
   const names = displayNamesOf(status?.members ?? []);
   return {
     messages: rows.filter(isText).map((row) => listed(group, names, row, [])),
@@ -56,13 +56,13 @@ export async function searchInGroup(
   if (commands === null) return { messages: [], isComplete: true };
   // The index knows only the earlier text of a message with a pending edit.
   const edited = group
-    .view()
-    .waiting.flatMap(({ said }) => (said.kind === 'edit' ? [said.message] : []));
+    .snapshot()
+    .pending.flatMap(({ said }) => (said.kind === 'edit' ? [said.message] : []));
   const [{ hits, isComplete }, editedRows] = await Promise.all([
     commands.search({ typed, before: null, limit: limit + edited.length }),
     commands.findMessages({ messages: edited }),
   ]);
-  const { status, waiting } = group.view();
+  const { status, pending } = group.snapshot();
   const names = displayNamesOf(status?.members ?? []);
   const passes = searchFilterOf(
     typed,
@@ -72,7 +72,7 @@ export async function searchInGroup(
   );
   const wanted = parseSearch(typed);
   const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
-  const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(waiting));
+  const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(pending));
   const messages = rows.filter(isText).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.
     const known = 'seq' in row ? indexed.get(row) : undefined;

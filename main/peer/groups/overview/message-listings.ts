@@ -6,7 +6,7 @@ import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { ListedMessage, MessageListing } from '../../../../shared/ipc/overview.ts';
 import type { Answers, Args, LISTING_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import type { Bookmark } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { findInGroup, searchInGroup } from './group-messages.ts';
@@ -81,7 +81,7 @@ export class MessageListings implements Answers<typeof LISTING_REQUESTS> {
   /** The messages of these bookmarks, in their order. Removes the bookmarks of deleted messages. */
   async #read(bookmarks: readonly Bookmark[]): Promise<readonly ListedMessage[]> {
     const found = new Map<string, ListedMessage>();
-    const read = async (group: OpenGroup): Promise<void> => {
+    const read = async (group: GroupSession): Promise<void> => {
       const ids = bookmarks.flatMap((one) => (one.group === group.ref ? [one.message] : []));
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(group, ids);
@@ -111,7 +111,7 @@ export class MessageListings implements Answers<typeof LISTING_REQUESTS> {
 function listingOf(
   messages: readonly ListedMessage[],
   limit: number,
-  groups: readonly OpenGroup[],
+  groups: readonly GroupSession[],
 ): MessageListing {
   return {
     messages: messages.slice(0, limit),

@@ -36,11 +36,11 @@ function appAt(root = temporaryFolder()) {
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},
-      hear: (one) => void news.push(one),
-      correct: nothing,
-      letIn: nothing,
-      seen: nothing,
-      turned: nothing,
+      onMessage: (one) => void news.push(one),
+      onCorrection: nothing,
+      onAdmitted: nothing,
+      onRead: nothing,
+      onListNotice: nothing,
     },
   });
   const close = async (): Promise<void> => {

@@ -5,23 +5,23 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusalText, refusal } from '../window/error-text.ts';
+import { refusalText, notReady } from '../window/error-text.ts';
 
 export async function rekeyCopy(
-  group: OpenGroup,
+  group: GroupSession,
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
   const { lastStatus: last, phase, ref } = group;
   const record = settings.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
-  if (!isCopy || record === null || last === null) return refusal(t.errors.notOpen);
+  if (!isCopy || record === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
-  if (older.length > 0) return refusal(t.recovery.copy.tooOld(older));
+  if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await group.opener.leave();
   const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
-  if (!id.ok) return refusal(refusalText(id.error));
+  if (!id.ok) return notReady(refusalText(id.error));
   settings.rememberGroup({ ...record, id: id.value });
   return ok(null);
 }

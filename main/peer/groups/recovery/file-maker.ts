@@ -10,7 +10,7 @@ import { boxOfSecret } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import { asCarriers, type Running } from '../user/running-group.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
@@ -45,7 +45,7 @@ export class FileMaker {
       draft.groups[running.id] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
     }
-    if (groups.length === 0) return refusal(t.recovery.nothingToOpen);
+    if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
     const words = createRecoveryWords();
     const content = { madeAt, secret: hexOf(secret), groups };
     const text = await sealRecoveryFile(content, words, t.recovery.heading);

@@ -5,7 +5,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import {
   openRecoveryFile,
   readRecoveryFile,
@@ -25,7 +25,7 @@ export async function unlockRecoveryFile(
   words: string,
 ): Promise<Result<RecoveryContent, PeerError>> {
   const content = await openRecoveryFile(file, words);
-  return content.ok ? content : refusal(describe(content.error));
+  return content.ok ? content : notReady(describe(content.error));
 }
 
 /** Without words it only checks that this is a whole recovery file, and has no preview. */
@@ -35,7 +35,7 @@ export async function previewRecoveryFile(
 ): Promise<Result<RecoveryPreview | null, PeerError>> {
   if (words === null) {
     const read = readRecoveryFile(file);
-    return read.ok ? ok(null) : refusal(describe(read.error));
+    return read.ok ? ok(null) : notReady(describe(read.error));
   }
   const content = await unlockRecoveryFile(file, words);
   if (!content.ok) return content;

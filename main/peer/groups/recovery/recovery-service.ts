@@ -12,7 +12,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { allRunning, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusal } from '../window/error-text.ts';
+import { notReady } from '../window/error-text.ts';
 import {
   isRevokedIn,
   obstacleToRecovery,
@@ -49,7 +49,7 @@ export class RecoveryService {
       repair: () => this.#repairNow(),
       save: () => {
         store.save();
-        this.#renewView();
+        this.#updateView();
       },
       log: deps.log,
     });
@@ -138,24 +138,24 @@ export class RecoveryService {
     return this.#reconciler.command(async () => {
       const isIn = new Set(this.#all().map(({ id }) => id));
       if (content.value.groups.every(({ group }) => isIn.has(group)))
-        return refusal(t.recovery.restore.isIn);
+        return notReady(t.recovery.restore.isIn);
       const { devices, manager } = this.#deps;
       const restorer = await this.#restorer();
       const isOwn = restorer.isOwn(content.value, this.#all());
       if (!isOwn && !(await devices.withholdGroups()))
-        return refusal(t.devices.request.alreadyLinked);
+        return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
         ? ((this.#store.data.file ?? this.#store.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
       const isStored = await restorer.begin(content.value, retires, withheld);
-      return isStored ? ok(null) : refusal(t.recovery.restore.notSaved);
+      return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
     });
   }
 
   adoptCopy({ group: ref }: Args<'adoptCopy'>): Promise<Answer<'adoptCopy'>> {
     return this.#reconciler.command(async () => {
       const group = this.#deps.manager.get(ref);
-      if (group === null) return refusal(t.errors.notOpen);
+      if (group === null) return notReady(t.errors.notOpen);
       const adopted = await (
         await import('./copied-folder.ts')
       ).rekeyCopy(group, this.#deps.settings);
@@ -212,7 +212,7 @@ export class RecoveryService {
     }
   }
 
-  #renewView(): void {
+  #updateView(): void {
     const { manager } = this.#deps;
     if (manager.hasEnded) return;
     const { file, isOfferDismissed, refused } = this.#store.data;

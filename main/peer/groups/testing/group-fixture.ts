@@ -36,11 +36,11 @@ export function createGroupFixture(
     forgetInvite: later,
     notifier: {
       close: nothing,
-      correct: nothing,
-      hear: nothing,
-      letIn: nothing,
-      seen: nothing,
-      turned: nothing,
+      onCorrection: nothing,
+      onMessage: nothing,
+      onAdmitted: nothing,
+      onRead: nothing,
+      onListNotice: nothing,
     },
     ...given,
   });
@@ -50,7 +50,7 @@ export function createGroupFixture(
     log: createLogger({ level: 'silent' }),
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
-    notifier: { invitedToChat: nothing },
+    notifier: { onChatInvitation: nothing },
     window: () => windowSession,
   });
   const windowSession: WindowSession = openSession(manager, store, { user, ...given });
@@ -64,11 +64,11 @@ export function openSession(
   given: Partial<WindowSessionOptions> & Pick<WindowSessionOptions, 'user'>,
 ): WindowSession {
   const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
-  const neighbours = { ...asking, hide: nothing, show: later };
+  const discovery = { ...asking, hide: nothing, show: later };
   return new WindowSession({
     manager,
     store,
-    neighbours: { ...neighbours, view: () => NOBODY_NEARBY },
+    discovery: { ...discovery, view: () => NOBODY_NEARBY },
     region: 'en-GB',
     version: '0.0.0',
     accountName,

@@ -12,11 +12,11 @@ export const localViews: Pick<ViewClient, 'open'> = {
       });
     };
     const follower = new Projector(source, {
-      wants: (from) => {
+      requestEntries: (from) => {
         void read(from).then((part) => later(() => follower.take(part)));
       },
       changed: (change) => later(() => onChange(change)),
-      rebuilds: () => undefined,
+      onRebuild: () => undefined,
       failed: (error) => later(() => onFailed(error)),
     });
     return {

@@ -2,12 +2,12 @@
 import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface Running {
-  readonly group: OpenGroup;
+  readonly group: GroupSession;
   /** The group's id before any fork, hex. */
   readonly id: string;
   /** Replaced after each suspension and each reopening. */
@@ -16,7 +16,10 @@ export interface Running {
 }
 
 /** Null unless the group is open and this device is a member. A `reported` status saves building the present one. */
-export function runningOf(group: OpenGroup | null, reported?: PeerStatus | null): Running | null {
+export function runningOf(
+  group: GroupSession | null,
+  reported?: PeerStatus | null,
+): Running | null {
   const handle = group?.opener.attempt?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.withKnownDeparture(handle.status());

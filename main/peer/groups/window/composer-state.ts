@@ -17,7 +17,7 @@ import { draftKey } from '../drafts/draft-keys.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import { inviteGroupId } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
@@ -44,7 +44,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     topic,
   }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
     const commands = this.#options.manager.get(ref)?.commands ?? null;
-    if (commands === null) return REQUESTS.sendMessage.unanswered(t.errors.notOpen);
+    if (commands === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
     const sent = commands.run(({ messages }) =>
       messages.sendMessage(text, { re: re ?? undefined, topic }),
     );
@@ -76,7 +76,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group === null) return;
-    const to = addresseeOf(group);
+    const to = earlyKeyOf(group);
     store.saveEarly(to, change(store.early(to)));
     this.#options.onEarlyChanged();
   }
@@ -89,7 +89,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group?.phase.kind !== 'open') return;
-    const to = addresseeOf(group);
+    const to = earlyKeyOf(group);
     for (const { kind, text } of store.early(to))
       if (kind === 'queued') void this.sendMessage({ group: ref, text, re: null });
     store.saveEarly(
@@ -103,8 +103,8 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     const of = this.#options.manager.get(group);
     if (of === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
-    of.presences.typed(text === '');
-    this.#draftOf(group, topic).setWords(text);
+    of.presences.onTyping(text === '');
+    this.#draftOf(group, topic).setText(text);
     this.#options.onDraftChanged();
     return null;
   }
@@ -119,7 +119,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
   saveDraftTarget({ draftTarget, group, topic }: Args<'saveDraftTarget'>): null {
     const of = this.#options.manager.get(group);
     if (of === null) return null;
-    of.presences.typed(draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text);
+    of.presences.onTyping(draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text);
     this.#options.store.saveDraftTarget(group, draftTarget, topic);
     void dropDeletedEdits(this.#options.store, of);
     return null;
@@ -127,17 +127,19 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
 
   /** The text in the composer of a group or topic. */
   textOf(ref: GroupRef, topic: TopicId | undefined): string {
-    return this.#draftOf(ref, topic).words();
+    return this.#draftOf(ref, topic).text();
   }
 
   /** The draft state and the early messages that a group's card shows. */
-  onCard(group: OpenGroup): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
-    const early = group.phase.kind === 'open' ? [] : this.#options.store.early(addresseeOf(group));
+  onCard(
+    group: GroupSession,
+  ): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
+    const early = group.phase.kind === 'open' ? [] : this.#options.store.early(earlyKeyOf(group));
     return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early }) };
   }
 
-  discardEarly(group: OpenGroup): void {
-    this.#options.store.saveEarly(addresseeOf(group), []);
+  discardEarly(group: GroupSession): void {
+    this.#options.store.saveEarly(earlyKeyOf(group), []);
   }
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
@@ -152,7 +154,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     const shownTopic = store.group(ref)?.topic;
     const draftTopics = store
       .draftTopics(ref)
-      .filter((topic) => this.#draftOf(ref, topic).words() !== '')
+      .filter((topic) => this.#draftOf(ref, topic).text() !== '')
       .map((topic) => topic ?? null);
     const hasDraft = draftTopics.length > 0;
     return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
@@ -164,14 +166,14 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
     for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
       const orphan = this.#draftOf(ref, topic);
-      this.#draftOf(ref, undefined).takeBack(orphan.words());
-      orphan.setWords('');
+      this.#draftOf(ref, undefined).takeBack(orphan.text());
+      orphan.setText('');
       store.saveDraftTarget(ref, null, topic);
     }
   }
 }
 
 /** The storage key of early messages: the group id in the invite, so that they survive a refused invite and go out with the next. */
-function addresseeOf({ opener, ref }: OpenGroup): string {
+function earlyKeyOf({ opener, ref }: GroupSession): string {
   return inviteGroupId(opener.prefill?.invite ?? null) ?? ref;
 }

@@ -71,7 +71,7 @@ export function localised<Value>(outcome: Result<Value, PeerError>): Result<Valu
 }
 
 /** A refusal by the app itself. `message` is worded for the user. */
-export function refusal(message: string): Result<never, PeerError> {
+export function notReady(message: string): Result<never, PeerError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }
 

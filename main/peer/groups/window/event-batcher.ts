@@ -34,9 +34,9 @@ export class EventBatcher {
       this.#queue = this.#queue.filter((queued) => queued.kind !== event.kind);
     }
     const last = this.#queue.at(-1);
-    const joined = last === undefined ? null : join(last, event);
-    if (joined === null) this.#queue.push(event);
-    else this.#queue[this.#queue.length - 1] = joined;
+    const merged = last === undefined ? null : mergeRowChanges(last, event);
+    if (merged === null) this.#queue.push(event);
+    else this.#queue[this.#queue.length - 1] = merged;
     const wait = Math.max(0, this.#flushedAt + FRAME_MS - performance.now());
     this.#timer ??= setTimeout(() => this.flush(), wait);
   }
@@ -69,7 +69,7 @@ function* withOrderedMerged(events: readonly RendererEvent[]): Generator<Rendere
 }
 
 /** Merges two adjacent row changes; null if they cannot be merged. */
-function join(first: RendererEvent, second: RendererEvent): RendererEvent | null {
+function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
   const [before, now] = [first.payload, second.payload];
   if (first.group !== second.group || before.numbering !== now.numbering) return null;

@@ -117,14 +117,14 @@ function inGroup(route: Route<AnsweringGroup>): Route<RequestHandlers> {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const group = groups.get(ref);
     return group === null
-      ? REQUESTS[name].unanswered(t.errors.notInGroup)
+      ? REQUESTS[name].fallback(t.errors.notInGroup)
       : route(group, name, others);
   };
 }
 
 function inOpenGroup(route: Route<UserCommands>): Route<RequestHandlers> {
   return inGroup(({ commands }, name, args) =>
-    commands === null ? REQUESTS[name].unanswered(t.errors.notOpen) : route(commands, name, args),
+    commands === null ? REQUESTS[name].fallback(t.errors.notOpen) : route(commands, name, args),
   );
 }
 

@@ -32,7 +32,7 @@ import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { GroupListener, GroupManager } from '../group-manager.ts';
 import type { JoinRoute } from '../join-route.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { GroupSession } from '../open-group.ts';
 import {
   inviteGroupId,
   inviteHasRelays,
@@ -57,7 +57,7 @@ export interface WindowSessionOptions {
   readonly store: SettingsStore;
   readonly user: UserState;
   /** Local discovery. */
-  readonly neighbours: Pick<
+  readonly discovery: Pick<
     AppDiscovery,
     'answer' | 'ask' | 'cancelRequest' | 'hide' | 'search' | 'show' | 'view'
   >;
@@ -120,23 +120,23 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const { store, manager, prefill, send, version } = options;
     this.#options = options;
     this.#events = new EventBatcher(send);
-    this.#poller = new StatusPoller(options.statusPolls, () => this.#renewStatus());
+    this.#poller = new StatusPoller(options.statusPolls, () => this.#pollStatus());
     this.composer = new ComposerState({
       manager,
       store,
-      onDraftChanged: () => this.renew(),
+      onDraftChanged: () => this.resumeServing(),
       onEarlyChanged: () => {
         options.user.onEarlyChanged();
         this.#emitAppView();
       },
     });
-    this.listings = new MessageListings({ manager, store, onOutdated: () => this.renew() });
+    this.listings = new MessageListings({ manager, store, onOutdated: () => this.resumeServing() });
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
     manager.subscribe(this);
-    store.damage.subscribe(() => this.renew());
+    store.damage.subscribe(() => this.resumeServing());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -151,7 +151,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { store, manager, neighbours, download = null } = this.#options;
+    const { store, manager, discovery, download = null } = this.#options;
     const damage = store.damage.warnings.map(warningText);
     return {
       groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
@@ -161,7 +161,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
       capabilities: this.#options.capabilities ?? DESKTOP_CAPABILITIES,
       ...(this.#options.isTile === true && { isTile: true }),
       start: this.#start,
-      nearby: neighbours.view(),
+      nearby: discovery.view(),
       ...this.#options.user.view(),
       ...(damage.length > 0 && { damage }),
       update: this.#options.update(),
@@ -183,11 +183,14 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
     const { store, manager } = this.#options;
-    await Promise.all([manager.get(ref)?.count(), dropDeletedEdits(store, manager.get(ref))]);
+    await Promise.all([
+      manager.get(ref)?.recountUnread(),
+      dropDeletedEdits(store, manager.get(ref)),
+    ]);
     this.#events.flush();
     const group = manager.get(ref);
     if (group === null) return null;
-    const view = group.view();
+    const view = group.snapshot();
     const notice = this.#notices.get(ref) ?? null;
     this.#notices.delete(ref);
     const isOpen = view.phase.kind === 'open';
@@ -321,21 +324,21 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   async showNearby({ group, isOn }: Args<'showNearby'>): Promise<null> {
-    const { manager, neighbours } = this.#options;
+    const { manager, discovery } = this.#options;
     const name = manager.get(group)?.card().name;
-    if (!isOn) neighbours.hide(group);
-    else if (name !== undefined) await neighbours.show(group, name);
+    if (!isOn) discovery.hide(group);
+    else if (name !== undefined) await discovery.show(group, name);
     return null;
   }
 
   askNearby({ id, name }: Args<'askNearby'>): null {
-    if (id === null) this.#options.neighbours.cancelRequest();
-    else void this.#options.neighbours.ask(id, name);
+    if (id === null) this.#options.discovery.cancelRequest();
+    else void this.#options.discovery.ask(id, name);
     return null;
   }
 
   searchNearby(): null {
-    this.#options.neighbours.search();
+    this.#options.discovery.search();
     return null;
   }
 
@@ -344,8 +347,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     return null;
   }
 
-  answerAsker({ asker, isWelcome }: Args<'answerAsker'>): null {
-    this.#options.neighbours.answer(asker, isWelcome);
+  answerJoinRequest({ asker, isWelcome }: Args<'answerJoinRequest'>): null {
+    this.#options.discovery.answer(asker, isWelcome);
     return null;
   }
 
@@ -363,7 +366,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     if (ref === null) {
       void this.propose();
     } else {
-      store.note(ref, { openedAt: Date.now() });
+      store.updateGroupLater(ref, { openedAt: Date.now() });
       this.#start = { ...this.#start, error: null };
     }
     this.#emitAppView();
@@ -387,7 +390,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     // Timers stand still in a frozen page, so a mute may have ended meanwhile.
-    if (isVisible) this.renew();
+    if (isVisible) this.resumeServing();
     this.#watch();
   }
 
@@ -457,11 +460,11 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /** Schedules a card update. */
-  renew(): void {
+  resumeServing(): void {
     this.#cardsDue.within(cardsMs);
   }
 
-  onRefused(group: OpenGroup): void {
+  onRefused(group: GroupSession): void {
     if (this.#selected === group.ref) this.#backToForm(group);
   }
 
@@ -519,7 +522,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /** Returns to the form after a failed join, with the error at its field. */
-  #backToForm(group: OpenGroup): void {
+  #backToForm(group: GroupSession): void {
     const { refusal } = group.opener;
     if (refusal !== null) this.showForm(refusal.prefill, refusal.error);
     void this.#options.manager.drop(group);
@@ -530,7 +533,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     const { accountName, store } = this.#options;
     const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
     this.#start = { ...this.#start, proposed };
-    this.renew();
+    this.resumeServing();
     return proposed;
   }
 
@@ -540,10 +543,10 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
     else this.#poller.stop();
   }
 
-  #renewStatus(): void {
+  #pollStatus(): void {
     const { manager } = this.#options;
     if (manager.hasEnded) this.#poller.stop();
-    else if (this.#selected !== null) manager.get(this.#selected)?.renewStatus();
+    else if (this.#selected !== null) manager.get(this.#selected)?.pollStatus();
   }
 
   /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */

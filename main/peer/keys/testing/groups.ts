@@ -11,7 +11,7 @@ export const founder: Identity = identityFromPrivateKey(new Uint8Array(32).fill(
 export const testGroup: Group = groupOf({
   founder: founder.publicKey,
   salt: new Uint8Array(16).fill(8),
-  branch: null,
+  fork: null,
 });
 
 /** A group as its founder stores it. */

@@ -25,7 +25,7 @@ export type Credentials =
       /** The sequence number of its admission; 0 if that is not final. */
       readonly seq: Seq;
       /** The invite chain: it starts with an admission on the founder's invite, and ends with this peer's own. */
-      readonly way: readonly Admission[];
+      readonly inviteChain: readonly Admission[];
       /** The record by which a member admitted it, for peers that don't have it in their log yet. */
       readonly voucher?: Message;
     }
@@ -49,8 +49,8 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
     case 'member':
       w.bytes(encodeRoots(credentials.roots));
       w.u53(credentials.seq);
-      w.u8(Math.min(INVITE_CHAIN_MAX, credentials.way.length));
-      for (const admission of credentials.way.slice(-INVITE_CHAIN_MAX))
+      w.u8(Math.min(INVITE_CHAIN_MAX, credentials.inviteChain.length));
+      for (const admission of credentials.inviteChain.slice(-INVITE_CHAIN_MAX))
         writeAdmission(w, admission);
       // Older apps stop reading here.
       if (credentials.voucher !== undefined) writeMessages(w, [credentials.voucher]);
@@ -85,10 +85,10 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
   switch (kind) {
     case 'member': {
       const [roots, seq, length] = [readRoots(r), r.u53(), r.u8()];
-      const way: Admission[] = [];
-      while (way.length < length && r.error === null) way.push(readAdmission(r));
+      const inviteChain: Admission[] = [];
+      while (inviteChain.length < length && r.error === null) inviteChain.push(readAdmission(r));
       const [voucher] = r.remaining === 0 ? [] : readMessages(r);
-      return { kind, roots, seq, way, ...(voucher && { voucher }) };
+      return { kind, roots, seq, inviteChain, ...(voucher && { voucher }) };
     }
     case 'invited': {
       const admission = readAdmission(r);
@@ -104,13 +104,15 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
 
 /** Whether the roots are this group's, and the invite chain leads from its founder to `who`. */
 export function verifyMemberCredentials(
-  { roots, way }: Extract<Credentials, { kind: 'member' }>,
+  { roots, inviteChain }: Extract<Credentials, { kind: 'member' }>,
   group: Uint8Array,
   who: PeerKey,
   verify: Verify,
 ): boolean {
   const isFounder = (key: PeerKey): boolean => key === roots.founder;
-  return bytesEqual(groupOf(roots).id, group) && verifyInviteChain(isFounder, way, who, verify);
+  return (
+    bytesEqual(groupOf(roots).id, group) && verifyInviteChain(isFounder, inviteChain, who, verify)
+  );
 }
 
 /**
@@ -119,14 +121,14 @@ export function verifyMemberCredentials(
  */
 export function verifyInviteChain(
   isKnown: (key: PeerKey) => boolean,
-  way: readonly Admission[],
+  inviteChain: readonly Admission[],
   who: PeerKey,
   verify: Verify,
 ): boolean {
-  const from = way.findLastIndex(({ invite }) => isKnown(invite.maker));
+  const from = inviteChain.findLastIndex(({ invite }) => isKnown(invite.maker));
   if (from < 0) return isKnown(who);
-  let at = (way[from] as Admission).invite.maker;
-  for (const admission of way.slice(from)) {
+  let at = (inviteChain[from] as Admission).invite.maker;
+  for (const admission of inviteChain.slice(from)) {
     if (admission.invite.maker !== at || !verifyAdmission(admission, verify)) return false;
     at = admission.who;
   }

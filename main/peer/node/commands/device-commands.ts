@@ -29,7 +29,7 @@ import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
-import { badCommand, NOT_READY, type Outbox } from './outbox.ts';
+import { badCommandAsync, NOT_READY, type Outbox } from './outbox.ts';
 
 /** The default lifetime of a device link, milliseconds. */
 export const DEVICE_LINK_MS = 10 * 60_000;
@@ -121,15 +121,15 @@ export class DeviceCommands {
   retire({ device, isLost = false }: Retiring, ref?: unknown): Promise<SendOutcome> {
     const { core, group, outbox, status } = this.#deps;
     if (device === group.self)
-      return badCommand('a device can not retire itself: leave the group on it');
-    if (group.roster?.isMember(device) !== true) return badCommand('there is no such device');
+      return badCommandAsync('a device can not retire itself: leave the group on it');
+    if (group.roster?.isMember(device) !== true) return badCommandAsync('there is no such device');
     if (!group.roster.mayRetire(group.self, device)) {
-      return badCommand('only its owner and admins can retire a device');
+      return badCommandAsync('only its owner and admins can retire a device');
     }
     const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
     if (older !== null) return Promise.resolve(err(older));
     if (!isLost && core.replica?.canDecideWithout(device) !== true) {
-      return badCommand({
+      return badCommandAsync({
         message:
           'without that device nothing could become final: leave the group on it, or go on without it',
         reason: 'needed-for-quorum',

@@ -11,7 +11,7 @@ import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { MembershipCommands } from './membership-commands.ts';
-import { NOT_READY, type Outbox, refusedCommand } from './outbox.ts';
+import { NOT_READY, type Outbox, badCommand } from './outbox.ts';
 
 export interface DirectCommandsDeps {
   readonly group: GroupState;
@@ -47,7 +47,7 @@ export class DirectCommands {
   async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
     const { group, membership, outbox } = this.#deps;
     if (group.roster?.mayBecomeDirect !== true) {
-      return refusedCommand('only its founder can make a group a direct chat, while alone in it');
+      return badCommand('only its founder can make a group a direct chat, while alone in it');
     }
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
     if (!invite.ok) return invite;

@@ -41,7 +41,7 @@ import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommand, type Outbox } from './outbox.ts';
+import { badCommandAsync, type Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export interface ListCommandsDeps {
@@ -115,10 +115,12 @@ export class ListCommands {
   /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
   async checkedPick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
     const list = (await this.outlineOf(pick.message))?.list;
-    if (list === undefined) return badCommand(NO_LIST);
-    if (list.isClosed) return badCommand(IS_CLOSED);
+    if (list === undefined) return badCommandAsync(NO_LIST);
+    if (list.isClosed) return badCommandAsync(IS_CLOSED);
     const hasOption = list.options.some(({ number }) => number === pick.option);
-    return hasOption ? this.pick(pick, ref) : badCommand(`that list has no option ${pick.option}`);
+    return hasOption
+      ? this.pick(pick, ref)
+      : badCommandAsync(`that list has no option ${pick.option}`);
   }
 
   /** Adds an option to one of the user's lists. Resolves like {@link pick}. */
@@ -128,15 +130,16 @@ export class ListCommands {
   ): Promise<SendOutcome> {
     const { message } = added;
     const wrong = listOptionProblem(added);
-    if (wrong !== null) return badCommand(wrong);
+    if (wrong !== null) return badCommandAsync(wrong);
     const result = await this.outlineOf(message);
-    if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
+    if (result === null || this.#deps.additions.hasDeleted(message))
+      return badCommandAsync(NO_LIST);
     if (!this.#deps.group.isSelf(result.author))
-      return badCommand('only its author adds options to a list');
-    if (result.list.isClosed) return badCommand(IS_CLOSED);
+      return badCommandAsync('only its author adds options to a list');
+    if (result.list.isClosed) return badCommandAsync(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
-    if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
+    if (option > OPTIONS_MAX) return badCommandAsync(`a list has at most ${OPTIONS_MAX} options`);
     this.#added.set(message, option);
     return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), ref);
   }
@@ -145,9 +148,10 @@ export class ListCommands {
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
-    if (found?.body[0] !== LIST) return badCommand(NO_LIST);
+    if (found?.body[0] !== LIST) return badCommandAsync(NO_LIST);
     const isOwn = group.isSelf(found.author);
-    if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
+    if (!isOwn && !group.isAdmin)
+      return badCommandAsync('only its author and admins can close a list');
     return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
 
@@ -175,8 +179,8 @@ export class ListCommands {
     const steps = [...(this.#steps.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(steps.filter(isFinal), list) : [];
     const open = steps.flatMap((one) => (isFinal(one) ? [] : history.describe(one, null)));
-    const waiting = foldPending(open).changes.get(message) ?? [];
-    return this.#after(list, [...final, ...waiting], status.current().commit);
+    const pending = foldPending(open).changes.get(message) ?? [];
+    return this.#after(list, [...final, ...pending], status.current().commit);
   }
 
   /** The list's record; its entry if it is committed. */
@@ -204,7 +208,7 @@ export class ListCommands {
 
   /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
   async #stepsUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
-    const controls = this.#deps.history.read({ only: 'acts', from: list.seq, to });
+    const controls = this.#deps.history.read({ only: 'control-records', from: list.seq, to });
     const read = await Promise.all([controls, this.#additionsTo(list, to)]);
     return read.flat().filter(({ body }) => {
       const payload = payloadOf(body);

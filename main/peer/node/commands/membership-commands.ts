@@ -40,7 +40,7 @@ import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommand, NOT_READY, type Outbox, refusedCommand } from './outbox.ts';
+import { badCommandAsync, NOT_READY, type Outbox, badCommand } from './outbox.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
@@ -49,10 +49,10 @@ export const STILL_JOINING: PeerError = {
 };
 
 /** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
-const IS_ADMIN =
+const EARLIER_ADMIN_REFUSAL =
   'they were an admin before the group went on, and you only stand in: ask another admin';
 
-const IS_DIRECT = 'this is a chat of two: nobody else can be invited';
+const DIRECT_CHAT_REFUSAL = 'this is a chat of two: nobody else can be invited';
 
 export interface MembershipCommandsDeps {
   readonly clocks: Pick<ClockMonitor, 'check'>;
@@ -65,7 +65,7 @@ export interface MembershipCommandsDeps {
   readonly status: StatusReporter;
 }
 
-interface Removing {
+interface RemovalRequest {
   readonly who: PeerKey;
   readonly endsInvites?: boolean | undefined;
 }
@@ -80,7 +80,7 @@ export class MembershipCommands {
   /** Resolves once the invite's record is durable, or with the refusal. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clocks, group, identity, network, outbox } = this.#deps;
-    if (group.roster?.direct) return refusedCommand(IS_DIRECT);
+    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.openUp();
     const made = createInvite(identity, terms);
     if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
@@ -121,9 +121,9 @@ export class MembershipCommands {
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster?.invites.get(key);
-    if (invite === undefined) return badCommand('there is no such invite');
+    if (invite === undefined) return badCommandAsync('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
-      return badCommand('only its maker and admins can take back an invite');
+      return badCommandAsync('only its maker and admins can take back an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key), ref);
   }
@@ -131,7 +131,7 @@ export class MembershipCommands {
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
-    if (group.roster?.direct) return refusedCommand(IS_DIRECT);
+    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.openUp();
     const [admission, listening] = [group.admission, network.listening];
     if (admission === null || listening === null) return err(NOT_READY);
@@ -142,18 +142,21 @@ export class MembershipCommands {
    * For admins. `endsInvites` also revokes all open invites. Resolves once the record is durable, or with the refusal;
    * the `accepted` event carries the `ref`.
    */
-  removeMember({ endsInvites = false, who: key }: Removing, ref?: unknown): Promise<SendOutcome> {
+  removeMember(
+    { endsInvites = false, who: key }: RemovalRequest,
+    ref?: unknown,
+  ): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
-    if (!group.isAdmin) return badCommand('only admins can remove somebody');
+    if (!group.isAdmin) return badCommandAsync('only admins can remove somebody');
     if (group.isSelf(who)) {
-      return badCommand('nobody can remove themselves: leave the group');
+      return badCommandAsync('nobody can remove themselves: leave the group');
     }
-    if (!this.#isMember(who)) return badCommand('there is no such member');
-    if (!this.#mayDismiss(who)) return badCommand(IS_ADMIN);
+    if (!this.#isMember(who)) return badCommandAsync('there is no such member');
+    if (!this.#mayDismiss(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     const devices = group.roster?.devicesOf(who) ?? [];
     if (core.replica?.canDecideWithout(...devices) !== true) {
-      return badCommand({
+      return badCommandAsync({
         message:
           'without them nothing could become final: wait until an earlier removal is final, or go on without them',
         reason: 'needed-for-quorum',
@@ -185,21 +188,21 @@ export class MembershipCommands {
     ref?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommand('only admins can appoint admins');
-    if (!this.#isMember(who)) return badCommand('there is no such member');
+    if (!group.isAdmin) return badCommandAsync('only admins can appoint admins');
+    if (!this.#isMember(who)) return badCommandAsync('there is no such member');
     if (group.isSelf(who)) {
-      return badCommand('only another admin can take that from you');
+      return badCommandAsync('only another admin can take that from you');
     }
-    if (!isAdmin && !this.#mayDismiss(who)) return badCommand(IS_ADMIN);
+    if (!isAdmin && !this.#mayDismiss(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }), ref);
   }
 
   /** Forbids or allows learners; for admins. Resolves like {@link removeMember}. */
   allowBrowsers(policy: BrowserPolicy, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommand('only admins can forbid or allow browsers');
+    if (!group.isAdmin) return badCommandAsync('only admins can forbid or allow browsers');
     if (!policy.isAllowed && group.learners.has(group.self)) {
-      return badCommand('a browser can not forbid browsers: it would lock itself out');
+      return badCommandAsync('a browser can not forbid browsers: it would lock itself out');
     }
     return outbox.send(BROWSERS, encodeBrowserPolicy(policy), ref);
   }

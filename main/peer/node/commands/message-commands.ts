@@ -58,7 +58,7 @@ import { nameError } from '../peer-options.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
-import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
+import { badCommandAsync, type Outbox, badCommand } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
@@ -126,9 +126,9 @@ export class MessageCommands {
   }
 
   #withList(text: string, list: NewList): Content {
-    const [record, wrong] = [this.#nonEmptyText(text), listProblem(list)];
+    const [record, problem] = [this.#nonEmptyText(text), listProblem(list)];
     if (!record.ok) return record;
-    if (wrong !== null) return refusedCommand(wrong);
+    if (problem !== null) return badCommand(problem);
     return withinSizeLimit(LIST, encodeList(record.value, list), 'these options');
   }
 
@@ -163,10 +163,10 @@ export class MessageCommands {
   ): Content {
     const record = this.#checkedText(text, withoutMentions);
     if (!record.ok) return record;
-    if (!isFileName(file.name)) return refusedCommand('a file can’t have this name');
-    if (!isValidThumbnail(file.preview)) return refusedCommand('a preview is a small WebP picture');
+    if (!isFileName(file.name)) return badCommand('a file can’t have this name');
+    if (!isValidThumbnail(file.preview)) return badCommand('a preview is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
-      return refusedCommand('a reduced picture is a small WebP copy of a picture');
+      return badCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
     return withinSizeLimit(FILE, content, 'a file');
   }
@@ -192,8 +192,8 @@ export class MessageCommands {
       this.#deps.lists.outlineOf(message),
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommand('that message is deleted');
-    if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
+      return badCommandAsync('that message is deleted');
+    if (outline?.list.isClosed === true) return badCommandAsync(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...record.value }), ref);
@@ -206,15 +206,15 @@ export class MessageCommands {
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
-    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
+    if (!isLinkPreview(added.preview)) return badCommandAsync('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
-      return badCommand('not everybody can read previews until messages are final again');
+      return badCommandAsync('not everybody can read previews until messages are final again');
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
     if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommand('that message is deleted');
+      return badCommandAsync('that message is deleted');
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
@@ -222,7 +222,7 @@ export class MessageCommands {
   react(reaction: Reaction, ref?: unknown): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
-    if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
+    if (!isAllowed(reaction.emoji)) return badCommandAsync('a reaction is one emoji');
     return this.#deps.outbox.send(REACTION, encodeReaction(reaction), ref);
   }
 
@@ -243,21 +243,21 @@ export class MessageCommands {
    */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommand('only admins can hide what somebody has said');
+    if (!group.isAdmin) return badCommandAsync('only admins can hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
   /** Resolves like {@link deleteMessage}. */
   nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
-    const wrong = nameError(name);
-    if (wrong !== null) return badCommand(wrong);
+    const problem = nameError(name);
+    if (problem !== null) return badCommandAsync(problem);
     return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), ref);
   }
 
   /** Renames the user, in the group and for later starts. Resolves like {@link deleteMessage}. */
   nameSelf({ name }: Named, ref?: unknown): Promise<SendOutcome> {
-    const wrong = nameError(name);
-    if (wrong !== null) return badCommand(wrong);
+    const problem = nameError(name);
+    if (problem !== null) return badCommandAsync(problem);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), ref);
@@ -277,7 +277,7 @@ export class MessageCommands {
   /** Validates a text that stands alone, and so must not be empty. */
   #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
     if (text !== '') return this.#checkedText(text);
-    return refusedCommand('there is no text in it');
+    return badCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */
@@ -299,7 +299,7 @@ export class MessageCommands {
 function withinSizeLimit(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong
-    ? refusedCommand({
+    ? badCommand({
         message: `the text is too long to go with ${beside}`,
         reason: 'text-too-long',
       })

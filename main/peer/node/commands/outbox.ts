@@ -26,14 +26,14 @@ export const NOT_READY: PeerError = {
 };
 
 /** A BAD_COMMAND result. */
-export function refusedCommand(why: string | Rejection): Result<never, PeerError> {
+export function badCommand(why: string | Rejection): Result<never, PeerError> {
   const rejection = typeof why === 'string' ? { message: why } : why;
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }
 
-/** {@link refusedCommand} as a promise. */
-export function badCommand(why: string | Rejection): Promise<SendOutcome> {
-  return Promise.resolve(refusedCommand(why));
+/** {@link badCommand} as a promise. */
+export function badCommandAsync(why: string | Rejection): Promise<SendOutcome> {
+  return Promise.resolve(badCommand(why));
 }
 
 export interface SendRequest {

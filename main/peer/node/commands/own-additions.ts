@@ -25,7 +25,7 @@ import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { errorForOlderApps } from './device-commands.ts';
-import { type Outbox, refusedCommand } from './outbox.ts';
+import { type Outbox, badCommand } from './outbox.ts';
 
 export interface OwnAdditionsDeps {
   readonly group: GroupState;
@@ -94,8 +94,8 @@ export class OwnAdditions {
     for (const editsBy of others) {
       for await (const entries of history.all({ editsBy }, status.current().commit)) {
         for (const { body, id } of entries) {
-          const said = payloadOf(body);
-          if ('message' in said && said.message === message) additions.set(id, editsBy);
+          const payload = payloadOf(body);
+          if ('message' in payload && payload.message === message) additions.set(id, editsBy);
         }
       }
     }
@@ -116,7 +116,7 @@ export class OwnAdditions {
       group.roster?.admissionChainOf(device) ?? [];
     const path = devicePathBetween(chainOf(group.self), chainOf(author));
     if (path.length > DEVICE_PATH_MAX) {
-      return refusedCommand(
+      return badCommand(
         `more than ${DEVICE_PATH_MAX} links lie between this device and the one that wrote it`,
       );
     }

@@ -27,7 +27,7 @@ import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
-import { badCommand, type Outbox, refusedCommand } from './outbox.ts';
+import { badCommandAsync, type Outbox, badCommand } from './outbox.ts';
 
 export interface TopicCommandsDeps {
   readonly group: GroupState;
@@ -58,12 +58,12 @@ export class TopicCommands {
   /** The id of the topic with this name. If the group has none, this opens it. */
   #idFor(name: string): Result<TopicId, PeerError> {
     const wrong = wrongTopicName(name);
-    if (wrong !== null) return refusedCommand(wrong);
+    if (wrong !== null) return badCommand(wrong);
     const { topics } = this.#deps.members;
     const known = findTopicByName(topics, name);
     if (known !== undefined) return ok(known.id);
     if (topics.length + this.#opening.size >= TOPICS_MAX)
-      return refusedCommand(`a group has at most ${TOPICS_MAX} topics`);
+      return badCommand(`a group has at most ${TOPICS_MAX} topics`);
     const topic = this.#freeId(name);
     if (!this.#opening.has(topic)) {
       const opened = this.#send({ topic, verb: 'open', name });
@@ -107,7 +107,9 @@ export class TopicCommands {
     const other = findTopicByName(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
-    return wrong === null ? this.#send({ topic, verb: 'rename', name }, ref) : badCommand(wrong);
+    return wrong === null
+      ? this.#send({ topic, verb: 'rename', name }, ref)
+      : badCommandAsync(wrong);
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
@@ -118,7 +120,7 @@ export class TopicCommands {
     const wrong = this.#wrongChange(topic);
     return wrong === null
       ? this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, ref)
-      : badCommand(wrong);
+      : badCommandAsync(wrong);
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
@@ -128,10 +130,10 @@ export class TopicCommands {
   ): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
-    if (message === null) return badCommand('this peer has no message with that id');
+    if (message === null) return badCommandAsync('this peer has no message with that id');
     const isOwn = group.isSelf(message.author);
     if (!isOwn && !group.isAdmin)
-      return badCommand('only its author and admins can move a message');
+      return badCommandAsync('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
     return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
@@ -142,8 +144,8 @@ export class TopicCommands {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);
-    if (known === undefined) return refusedCommand(NO_TOPIC);
-    return known.isClosed ? refusedCommand(CLOSED) : topic;
+    if (known === undefined) return badCommand(NO_TOPIC);
+    return known.isClosed ? badCommand(CLOSED) : topic;
   }
 
   #wrongChange(topic: TopicId): string | null {

@@ -10,7 +10,7 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { decodeRemovalEvidence, type Evidence, WAIT } from './admission.ts';
+import { decodeRemovalEvidence, type RemovalEvidence, WAIT } from './admission.ts';
 import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
@@ -87,13 +87,13 @@ export class AccessEnforcer {
   /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
   acceptRemoval(bytes: Uint8Array): boolean {
     const { admission, self } = this.#deps.group;
-    const shown = decodeRemovalEvidence(bytes);
-    if (shown === null || admission === null) return false;
-    const { isFinal, message, vouchers = [] } = shown;
+    const decoded = decodeRemovalEvidence(bytes);
+    if (decoded === null || admission === null) return false;
+    const { isFinal, message, vouchers = [] } = decoded;
     const { roster } = admission;
     const unknown = vouchers.filter((voucher) => {
-      const said = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
-      const isNew = said?.kind === 'admission' && !roster.admittedDevices.has(said.who);
+      const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
+      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
       return (
         isNew &&
         this.#deps.group.signatures?.isIntact(voucher) === true &&
@@ -103,7 +103,7 @@ export class AccessEnforcer {
     const evidence = { isFinal, message, vouchers: unknown };
     if (roster.wouldRemove(message)) {
       if (admission.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self) && admission.noteDecided(message)) {
+    } else if (isFinal && !roster.removed.has(self) && admission.applyCommittedElsewhere(message)) {
       // Two admins have removed each other, and the other one's removal was committed first.
       this.#persistOwnRemoval(evidence, 'front');
     }
@@ -116,7 +116,10 @@ export class AccessEnforcer {
    * The next start must know of this peer's removal, since no member may be online to repeat it. A retirement that is not
    * final may still lose against another one, so the next start asks again.
    */
-  #persistOwnRemoval({ isFinal, message, vouchers = [] }: Evidence, at: 'front' | 'back'): void {
+  #persistOwnRemoval(
+    { isFinal, message, vouchers = [] }: RemovalEvidence,
+    at: 'front' | 'back',
+  ): void {
     const { core, group } = this.#deps;
     if (group.roster?.removed.get(group.self)?.id !== message.id) return;
     if (message.body[0] === RETIREMENT && !isFinal) return;
@@ -134,8 +137,8 @@ export class AccessEnforcer {
       return;
     }
     for (const [id, key] of members.connected) {
-      const objection = group.admission?.objectionTo(key) ?? null;
-      if (objection !== null) this.#disconnect(id, objection);
+      const refusal = group.admission?.refusalIfRemoved(key) ?? null;
+      if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learners.enforce();
     const former = new Set([...members.departed, ...removed.keys()]);

@@ -24,7 +24,7 @@ interface Situation {
 
 function doorIn(now: Situation): AdmissionControl {
   return new AdmissionControl(testGroup, {
-    isProven: () => true,
+    isSigned: () => true,
     commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
     isCatchingUp: () => now.isCatchingUp,
@@ -43,7 +43,7 @@ async function comes(
   const { id: group, roots } = testGroup;
   const message = voucher?.(admission);
   const credentials = {
-    ...({ kind: 'member', roots, seq: 0, way: [admission] } as const),
+    ...({ kind: 'member', roots, seq: 0, inviteChain: [admission] } as const),
     ...(message && { voucher: message }),
   };
   const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
@@ -126,8 +126,8 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
   const isBelieved = (ticket: Ticket): boolean => {
-    const way = [admissionFromTicket(ticket, newcomer)];
-    const shown = encodeCredentials({ kind: 'member', roots, seq: 2, way });
+    const inviteChain = [admissionFromTicket(ticket, newcomer)];
+    const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
     return door.isForkByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
   };
   const ticket = ticketBy(founder);
@@ -152,7 +152,12 @@ test('a long invite chain is not verified', async () => {
     const key = members[length]?.publicKey as string;
     const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
     const { id: group, roots } = testGroup;
-    const credentials = { kind: 'member', roots, seq: 0, way: way.slice(0, length) } as const;
+    const credentials = {
+      kind: 'member',
+      roots,
+      seq: 0,
+      inviteChain: way.slice(0, length),
+    } as const;
     return door.authorise({ peer, credentials, knock: group, group, theirs: group });
   };
   expect(await outcomeOf(16)).toBeNull();

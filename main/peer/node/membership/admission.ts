@@ -63,7 +63,7 @@ const SETTLED_MS = 5_000;
  * Rate limit on admissions by one member; further peers are told to retry. Without it an unlimited invite could flood
  * the log with names.
  */
-const ADMISSIONS_A_MINUTE = 100;
+const ADMISSIONS_PER_MINUTE = 100;
 
 /**
  * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
@@ -77,9 +77,9 @@ const EVIDENCE_BYTES_MAX = 60 * 1024;
 /** The most admissions that come with the evidence of a removal. */
 const VOUCHERS_MAX = 32;
 
-export interface AdmissionOwner {
+export interface AdmissionDeps {
   /** Verifies the author's signature. */
-  readonly isProven: (message: Message) => boolean;
+  readonly isSigned: (message: Message) => boolean;
   /** The commit index. */
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
@@ -135,12 +135,12 @@ const NOT_INVITED: Refusal = {
 };
 
 export class AdmissionControl {
-  readonly #owner: AdmissionOwner;
+  readonly #deps: AdmissionDeps;
   readonly #group: Group;
   readonly #roster: Roster;
   /** Ordered by expiry. */
   #codes: readonly Code[] = [];
-  readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_A_MINUTE, 60_000);
+  readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
   /** Called when a peer's admission record is committed. */
@@ -150,17 +150,17 @@ export class AdmissionControl {
   /** Since when this peer has had a quorum and been caught up; otherwise null. */
   #settlingSince: number | null = null;
 
-  constructor(group: Group, owner: AdmissionOwner) {
+  constructor(group: Group, deps: AdmissionDeps) {
     this.#group = group;
-    this.#owner = owner;
-    const { isProven } = owner;
+    this.#deps = deps;
+    const { isSigned } = deps;
     const { roots } = group;
-    const checks = { isProven, verify: verifySignature };
+    const checks = { isSigned, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
   /** A read-only view of the members, admins and invites. */
-  get roster(): Omit<Roster, `note${string}`> {
+  get roster(): Omit<Roster, `apply${string}`> {
     return this.#roster;
   }
 
@@ -174,7 +174,7 @@ export class AdmissionControl {
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
   keys(): readonly Uint8Array[] {
     this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
-    const former = this.#group.roots.branch?.former ?? [];
+    const former = this.#group.roots.fork?.former ?? [];
     const codes = this.#codes.map(({ knock }) => knock);
     return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
   }
@@ -182,9 +182,9 @@ export class AdmissionControl {
   /** The GONE_ON refusal for a peer of another fork of this history. Null if the other side has to send it. */
   forkRefusalFor(theirs: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
-    const isFormer = roots.branch?.former.some((one) => bytesEqual(one.id, theirs)) === true;
+    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, theirs)) === true;
     // If both sides have forked, the one with the lower id makes the offer.
-    const isFirst = roots.branch !== null && compareBytes(id, theirs) < 0;
+    const isFirst = roots.fork !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
     const message = 'the group has gone on without this peer, which may come along';
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
@@ -193,8 +193,11 @@ export class AdmissionControl {
   /** The fork's roots, and the credentials of its maker, whom a member that was offline may never have met. */
   forkEvidence(): Uint8Array {
     const { roots } = this.#group;
-    const shown = roots.branch === null ? null : this.credentialsOf(roots.branch.by);
-    const parts = [encodeRoots(roots), ...(shown === null ? [] : [encodeCredentials(shown)])];
+    const credentials = roots.fork === null ? null : this.credentialsOf(roots.fork.by);
+    const parts = [
+      encodeRoots(roots),
+      ...(credentials === null ? [] : [encodeCredentials(credentials)]),
+    ];
     const evidence = concatBytes(...parts);
     return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
   }
@@ -206,27 +209,33 @@ export class AdmissionControl {
     const r = new ByteReader(evidence);
     readRoots(r);
     // Older apps send the roots alone.
-    const shown = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
-    if (shown?.ok !== true || shown.value.kind !== 'member') return false;
-    const { voucher, way } = shown.value;
-    return this.#refusalForChain(by, this.#unknownSuffixOf(way), voucher) === null;
+    const credentials = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
+    if (credentials?.ok !== true || credentials.value.kind !== 'member') return false;
+    const { voucher, inviteChain } = credentials.value;
+    return this.#refusalForChain(by, this.#unknownSuffixOf(inviteChain), voucher) === null;
   }
 
   /**
-   * Takes a committed voter set. The replay passes voter sets before control records: see {@link Roster.noteVoters}.
+   * Takes a committed voter set. The replay passes voter sets before control records: see {@link Roster.applyVoters}.
    */
-  noteVoters(seq: Seq, voters: readonly PeerKey[]): void {
-    this.#roster.noteVoters(seq, voters);
+  applyVoters(seq: Seq, voters: readonly PeerKey[]): void {
+    this.#roster.applyVoters(seq, voters);
   }
 
   /** A member's proof of membership; null while its admission is unknown here. */
   credentialsOf(who: PeerKey): Credentials | null {
-    const way = this.#roster.admissionChainOf(who);
-    if (way === null) return null;
+    const inviteChain = this.#roster.admissionChainOf(who);
+    if (inviteChain === null) return null;
     const { seq = null, voucher = null } = this.#roster.admittedDevices.get(who) ?? {};
     const isFinal = this.#roster.isFinalMember(who);
     const { roots } = this.#group;
-    return { kind: 'member', roots, seq: (isFinal && seq) || 0, way, ...(voucher && { voucher }) };
+    return {
+      kind: 'member',
+      roots,
+      seq: (isFinal && seq) || 0,
+      inviteChain,
+      ...(voucher && { voucher }),
+    };
   }
 
   /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
@@ -246,7 +255,7 @@ export class AdmissionControl {
 
   /** Takes a committed record, in log order. Returns whether the roster may have changed. */
   applyCommitted(message: Message & { readonly seq: Seq }): boolean {
-    const hasChanged = this.#roster.noteFinal(message);
+    const hasChanged = this.#roster.applyCommitted(message);
     if (hasChanged && isAdmission(message.body)) {
       const payload = payloadOf(message.body);
       if (payload.kind === 'admission') this.#decided.get(payload.who)?.();
@@ -254,58 +263,58 @@ export class AdmissionControl {
     return hasChanged;
   }
 
-  /** Takes a removal that is committed at another peer: see {@link Roster.noteDecided}. */
-  noteDecided(message: Message): boolean {
-    return this.#roster.noteDecided(message);
+  /** Takes a removal that is committed at another peer: see {@link Roster.applyCommittedElsewhere}. */
+  applyCommittedElsewhere(message: Message): boolean {
+    return this.#roster.applyCommittedElsewhere(message);
   }
 
   /** Takes a pending record. Returns whether the roster may have changed. */
   applyPending(message: Message): boolean {
-    return this.#roster.notePending(message);
+    return this.#roster.applyPending(message);
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
   async authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { credentials, peer, theirs } = remote;
     const { key } = peer;
-    const objection = this.objectionTo(key);
-    if (objection !== null || this.#roster.isFinalMember(key)) return objection;
+    const removed = this.refusalIfRemoved(key);
+    if (removed !== null || this.#roster.isFinalMember(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       // The peer has to come back with another id, so its invite is not used up now.
-      const isInVain = admission !== null && this.#owner.isRefused(peer);
+      const isInVain = admission !== null && this.#deps.isRefused(peer);
       if (isInVain && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;
-    const isOther = theirs !== null && !bytesEqual(theirs, this.#group.id);
+    const isOtherFork = theirs !== null && !bytesEqual(theirs, this.#group.id);
     // A claimed admission at or below the commit index would be in the roster if it were true.
-    const isRead = credentials.seq !== 0 && credentials.seq <= this.#owner.commitIndex();
-    if (isRead && !isOther) return NOT_INVITED;
-    const way = this.#unknownSuffixOf(credentials.way);
-    const refusal = this.#refusalForChain(key, way, credentials.voucher);
+    const isRead = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
+    if (isRead && !isOtherFork) return NOT_INVITED;
+    const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
+    const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
     // A peer from before a fork is only told of the fork, and gets no connection.
-    return refusal !== null || isOther
+    return refusal !== null || isOtherFork
       ? refusal
-      : this.#judgeUnconfirmed(remote, credentials.seq, way);
+      : this.#judgeUnconfirmed(remote, credentials.seq, inviteChain);
   }
 
   /** Validates an invite chain that starts at a member. */
   #refusalForChain(
     who: PeerKey,
-    way: readonly Admission[],
+    inviteChain: readonly Admission[],
     voucher: Message | undefined,
   ): Refusal | null {
-    const [first] = way;
+    const [first] = inviteChain;
     if (first === undefined) return NOT_INVITED;
-    if (way.length > UNKNOWN_CHAIN_MAX) return WAIT;
+    if (inviteChain.length > UNKNOWN_CHAIN_MAX) return WAIT;
     const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
     const problem = this.#roster.termsProblemWith(first, at);
     // The peer may have joined before the expiry, which the log will show soon.
-    if (problem === 'expired' && this.#owner.hasQuorum()) return WAIT;
+    if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#plainRefusalFor(problem);
-    return this.#leadsTo(who, way) ? null : NOT_INVITED;
+    return this.#leadsTo(who, inviteChain) ? null : NOT_INVITED;
   }
 
   /** True for a member, and for a peer with a valid invite chain from one. */
@@ -313,21 +322,22 @@ export class AdmissionControl {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;
-    const chain = this.#unknownSuffixOf(credentials.way);
+    const chain = this.#unknownSuffixOf(credentials.inviteChain);
     return chain.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, chain);
   }
 
   /** The suffix of an invite chain that starts at the last known member. */
-  #unknownSuffixOf(way: readonly Admission[]): readonly Admission[] {
-    const from = way.findLastIndex(({ invite }) => this.#roster.isBacked(invite));
-    return from < 0 ? [] : way.slice(from);
+  #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {
+    const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isBacked(invite));
+    return from < 0 ? [] : inviteChain.slice(from);
   }
 
-  /** `way` is a result of {@link #unknownSuffixOf}. */
-  #leadsTo(who: PeerKey, way: readonly Admission[]): boolean {
-    const start = way[0]?.invite.maker;
+  /** `inviteChain` is a result of {@link #unknownSuffixOf}. */
+  #leadsTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
+    const start = inviteChain[0]?.invite.maker;
     return (
-      start !== undefined && verifyInviteChain((key) => key === start, way, who, verifySignature)
+      start !== undefined &&
+      verifyInviteChain((key) => key === start, inviteChain, who, verifySignature)
     );
   }
 
@@ -342,7 +352,7 @@ export class AdmissionControl {
     [first]: readonly Admission[],
   ): Refusal | null | Promise<Refusal | null> {
     const who = remote.peer.key;
-    if (!this.#owner.hasQuorum()) {
+    if (!this.#deps.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
       if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(wallNow())) return WAIT;
       this.#unconfirmed.add(who);
@@ -358,7 +368,7 @@ export class AdmissionControl {
    */
   impostors(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
-    if (!this.#owner.hasQuorum() || this.#owner.isCatchingUp()) {
+    if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#settlingSince = null;
       return [];
     }
@@ -397,7 +407,7 @@ export class AdmissionControl {
   }
 
   /** The refusal for a removed member; null for every other key. */
-  objectionTo(key: PeerKey): Refusal | null {
+  refusalIfRemoved(key: PeerKey): Refusal | null {
     const removal = this.#roster.removed.get(key);
     if (removal === undefined) return null;
     const isFinal = this.#roster.isFinallyRemoved(key);
@@ -441,7 +451,7 @@ export class AdmissionControl {
       if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
       if (!(await this.#record(remote, admission))) return WAIT;
     }
-    if (!this.#owner.hasQuorum()) return null;
+    if (!this.#deps.hasQuorum()) return null;
     await this.#decision(who);
     if (this.#roster.isFinalMember(who)) return null;
     const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
@@ -450,9 +460,9 @@ export class AdmissionControl {
 
   /** A learner's record must follow its admission at once: see `LearnerDirectory`. */
   #record({ features = 0, peer }: AuthenticatedPeer, admission: Admission): Promise<boolean> {
-    const written = this.#owner.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
+    const written = this.#deps.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
     if (saysLearner(features)) {
-      void this.#owner.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
+      void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
     }
     return written;
   }
@@ -461,16 +471,16 @@ export class AdmissionControl {
   #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#plainRefusalFor(problem);
-    const acts = this.#roster.recordsAgainst(invite);
+    const records = this.#roster.recordsAgainst(invite);
     const entries = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
-    if (acts.length + entries.length === 0) return refusal;
-    const evidence = encodeClosureProof({ roots: this.#group.roots, acts, entries });
+    if (records.length + entries.length === 0) return refusal;
+    const evidence = encodeClosureProof({ roots: this.#group.roots, records, entries });
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
   /** A member that is behind may not know the invite's maker yet. */
   #plainRefusalFor(problem: AdmissionProblem): Refusal {
-    const isUpToDate = this.#owner.hasQuorum() && !this.#owner.isCatchingUp();
+    const isUpToDate = this.#deps.hasQuorum() && !this.#deps.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];
   }
 
@@ -483,7 +493,7 @@ export class AdmissionControl {
 }
 
 /** The evidence in a REMOVED refusal. */
-export interface Evidence {
+export interface RemovalEvidence {
   /** The signed removal or retirement. */
   readonly message: Message;
   /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
@@ -492,7 +502,11 @@ export interface Evidence {
   readonly isFinal: boolean;
 }
 
-export function encodeRemovalEvidence({ isFinal, message, vouchers = [] }: Evidence): Uint8Array {
+export function encodeRemovalEvidence({
+  isFinal,
+  message,
+  vouchers = [],
+}: RemovalEvidence): Uint8Array {
   const w = new ByteWriter();
   writeMessages(w, [message, ...vouchers]);
   // Older apps ignore this byte.
@@ -501,7 +515,7 @@ export function encodeRemovalEvidence({ isFinal, message, vouchers = [] }: Evide
 }
 
 /** Null if the bytes are malformed. */
-export function decodeRemovalEvidence(bytes: Uint8Array): Evidence | null {
+export function decodeRemovalEvidence(bytes: Uint8Array): RemovalEvidence | null {
   const r = new ByteReader(bytes);
   const [message, ...vouchers] = readMessages(r);
   if (r.error !== null || message === undefined || vouchers.length > VOUCHERS_MAX) return null;

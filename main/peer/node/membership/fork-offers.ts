@@ -39,9 +39,9 @@ export class ForkOffers {
   receive(evidence: Uint8Array): void {
     const { admission, current } = this.#deps.group;
     if (current === null) return;
-    const branch = forkIn(current, evidence)?.roots.branch;
-    if (!branch || admission?.isForkByMember(branch.by, evidence) !== true) return;
-    const { by, from } = branch;
+    const fork = forkIn(current, evidence)?.roots.fork;
+    if (!fork || admission?.isForkByMember(fork.by, evidence) !== true) return;
+    const { by, from } = fork;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();
     const since = this.#offer?.by === by ? this.#offer.since : heardAt;

@@ -55,14 +55,14 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   const present = groupOf(roots);
   const next =
     how.kind === 'alone'
-      ? branchAt(present, durable, metadata.privateKey)
+      ? forkAt(present, durable, metadata.privateKey)
       : followedFork(present, how.roots);
   if (!next.ok) return next;
-  const { branch } = next.value.roots;
-  if (branch === null) return err('that group has not gone on');
-  const keep = Math.min(durable.commitIndex, branch.from - 1, (roots.branch?.from ?? Infinity) - 1);
+  const { fork } = next.value.roots;
+  if (fork === null) return err('that group has not gone on');
+  const keep = Math.min(durable.commitIndex, fork.from - 1, (roots.fork?.from ?? Infinity) - 1);
   const hash = await hashAt(store, durable, keep);
-  if (keep === branch.from - 1 && (hash === null || !bytesEqual(hash, branch.hash))) {
+  if (keep === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
     return err('the history here is another one');
   }
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
@@ -76,7 +76,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
       ? [
           firstVoterSet(
             { id: metadata.selfId, key: self, name: metadata.name, address: '' },
-            branch.from,
+            fork.from,
             durable,
             hash,
           ),
@@ -95,14 +95,14 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     ]),
     ...knownPeersInFork(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
   ];
-  await store.branch({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
+  await store.saveFork({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
   if (how.kind === 'alone' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
 }
 
-function branchAt(
+function forkAt(
   present: Group,
   { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
@@ -110,10 +110,10 @@ function branchAt(
   const maker = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
   const { roots } = present;
-  const former = [...(roots.branch?.former ?? []), formerIdOf(present)];
-  const branch = { from: mark + 1, hash, former, by: maker.publicKey };
-  const signature = maker.sign(forkSignedBytes(branch));
-  return ok(groupOf({ ...roots, branch: { ...branch, signature } }));
+  const former = [...(roots.fork?.former ?? []), formerIdOf(present)];
+  const fork = { from: mark + 1, hash, former, by: maker.publicKey };
+  const signature = maker.sign(forkSignedBytes(fork));
+  return ok(groupOf({ ...roots, fork: { ...fork, signature } }));
 }
 
 function followedFork(present: Group, shown: Uint8Array): Result<Group, string> {
@@ -125,13 +125,11 @@ function followedFork(present: Group, shown: Uint8Array): Result<Group, string> 
 export function forkIn(present: Group, shown: Uint8Array): Group | null {
   const r = new ByteReader(shown);
   const roots = readRoots(r);
-  if (r.error !== null || roots.branch === null) return null;
-  const { branch } = roots;
+  if (r.error !== null || roots.fork === null) return null;
+  const { fork } = roots;
   const next = groupOf(roots);
   const isSame = bytesEqual(next.origin, present.origin) && !bytesEqual(next.id, present.id);
-  return isSame && verifySignature(branch.by, forkSignedBytes(branch), branch.signature)
-    ? next
-    : null;
+  return isSame && verifySignature(fork.by, forkSignedBytes(fork), fork.signature) ? next : null;
 }
 
 function firstVoterSet(

@@ -119,12 +119,12 @@ export class GroupState {
   }
 
   /** Whether `key` has never been a voter. Always false while this peer is joining itself: it can't know yet. */
-  readonly isNewcomer = (key: PeerKey): boolean =>
+  readonly wasNeverVoter = (key: PeerKey): boolean =>
     (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
 
   /** Whether `key` is a newcomer and no learner. Such peers share their limits. */
   readonly isStranger = (key: PeerKey): boolean =>
-    this.isNewcomer(key) && !this.learners.isFinal(key);
+    this.wasNeverVoter(key) && !this.learners.isFinal(key);
 
   /** Whether `key` is in the newest voter set. */
   readonly hasVote = (who: PeerKey): boolean =>
@@ -138,7 +138,7 @@ export class GroupState {
       : refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
 
   /** The refusal for a learner while those are forbidden. One that still has to hand over its vote is let through. */
-  objectionToLearner(key: PeerKey): Refusal | null {
+  refusalForLearner(key: PeerKey): Refusal | null {
     return this.learners.areForbidden && !this.hasVote(key) ? NO_BROWSERS : null;
   }
 
@@ -167,10 +167,12 @@ export class GroupState {
    * alone stays valid after a retirement, and anybody who has seen a used device link can make one.
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
-    const said = deviceDeletionIn(deletion.body);
-    if (said?.by !== deletion.author || this.roster?.isMember(said.by) !== true) return [];
-    const devices = said.path.flatMap(({ invite, who }) => [invite.maker, who]);
-    const isOnePerson = devices.every((device) => this.personOf(device) === this.personOf(said.by));
+    const proof = deviceDeletionIn(deletion.body);
+    if (proof?.by !== deletion.author || this.roster?.isMember(proof.by) !== true) return [];
+    const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
+    const isOnePerson = devices.every(
+      (device) => this.personOf(device) === this.personOf(proof.by),
+    );
     return isOnePerson && this.#signatures?.isValidDeletion(deletion) === true ? devices : [];
   };
 
@@ -197,7 +199,7 @@ export class GroupState {
     this.#current = group;
     this.#signatures = new RecordVerifier(group.origin);
     this.#admission = new AdmissionControl(group, {
-      isProven: this.isSigned,
+      isSigned: this.isSigned,
       commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
@@ -240,16 +242,16 @@ export class GroupState {
       this.#joinedWith = this.#deps.invite.credentials(knock);
       return this.#joinedWith;
     }
-    const shown = this.#admission.credentialsOf(this.self) ?? this.#joinedWith;
-    return must(shown, 'a member has founded the group, or has joined with credentials');
+    const credentials = this.#admission.credentialsOf(this.self) ?? this.#joinedWith;
+    return must(credentials, 'a member has founded the group, or has joined with credentials');
   }
 
   /** Authorises an authenticated peer; null accepts the connection. */
   authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { features = 0, peer } = remote;
     this.#noteOutdated(peer.key, features);
-    const ban = saysLearner(features) ? this.objectionToLearner(peer.key) : null;
-    if (ban !== null) return Promise.resolve(this.#admission?.objectionTo(peer.key) ?? ban);
+    const ban = saysLearner(features) ? this.refusalForLearner(peer.key) : null;
+    if (ban !== null) return Promise.resolve(this.#admission?.refusalIfRemoved(peer.key) ?? ban);
     return (
       this.#admission?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote))
     );

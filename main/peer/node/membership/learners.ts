@@ -34,7 +34,7 @@ export class Learners {
     this.#recordSelf();
     const { group, members, network } = this.#deps;
     for (const [id, key] of members.connected) {
-      const refusal = members.hasSaidLearner(key) ? group.objectionToLearner(key) : null;
+      const refusal = members.hasSaidLearner(key) ? group.refusalForLearner(key) : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
     }
   }

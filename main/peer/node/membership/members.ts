@@ -61,7 +61,7 @@ export class Members {
     this.#features.set(deps.group.self, readFeaturesIn(deps.features));
     this.#profile = new GroupProfile(deps.group.isSigned, () => deps.group.roster);
     this.#topics = new Topics(deps.group.isSigned);
-    this.mail = new MailDirectory({ isProven: deps.group.isSigned, verify: verifySignature });
+    this.mail = new MailDirectory({ isSigned: deps.group.isSigned, verify: verifySignature });
     this.push = new PushDirectory(deps.group.isSigned);
   }
 
@@ -218,7 +218,7 @@ export class Members {
   /** Takes a committed voter set, from which the roster learns who has followed a fork. */
   applyVoters(entry: Entry): void {
     const voters = votersIn(entry).map(({ key }) => key);
-    this.#deps.group.admission?.noteVoters(entry.seq, voters);
+    this.#deps.group.admission?.applyVoters(entry.seq, voters);
   }
 
   /** In log order. Returns what the entry may have changed. */
@@ -229,12 +229,13 @@ export class Members {
       return this.#profile.noteVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
-    if (admission !== null && this.#topics.noteFinal(entry, admission.roster)) return 'profile';
+    if (admission !== null && this.#topics.applyCommitted(entry, admission.roster))
+      return 'profile';
     this.push.applyCommitted(entry);
     this.aliases.apply(entry);
     const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
-    const isRenamed = this.#profile.noteFinal(entry);
+    const isRenamed = this.#profile.applyCommitted(entry);
     if (admission?.applyCommitted(entry) === true) return 'roster';
     return isRenamed || isMail ? 'profile' : null;
   }
@@ -243,12 +244,12 @@ export class Members {
   applyPending(message: Message): boolean {
     if (!isControlRecord(message.body)) return false;
     const { admission } = this.#deps.group;
-    if (admission !== null && this.#topics.notePending(message, admission.roster)) return true;
+    if (admission !== null && this.#topics.applyPending(message, admission.roster)) return true;
     this.push.applyPending(message);
     this.aliases.apply(message);
     if (this.mail.applyPending(message)) return true;
     if (this.#deps.group.learners.applyPending(message)) return true;
-    const isRenamed = this.#profile.notePending(message);
+    const isRenamed = this.#profile.applyPending(message);
     return admission?.applyPending(message) === true || isRenamed;
   }
 

@@ -8,7 +8,7 @@ import { createIdentity, identityFromPrivateKey } from '../../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
-import { refusedCommand } from '../commands/outbox.ts';
+import { badCommand } from '../commands/outbox.ts';
 import { randomJoinerId } from './ids.ts';
 
 /** The folder's peer must be closed. Resolves with its new id. */
@@ -27,7 +27,7 @@ export async function rekeyFolder(
   const { group, metadata } = store.stored;
   if (group === null || metadata === null) {
     await store.close();
-    return refusedCommand('this folder belongs to no group');
+    return badCommand('this folder belongs to no group');
   }
   const [copied, fresh] = [identityFromPrivateKey(metadata.privateKey), createIdentity()];
   const ticket = ticketOf(copied, createInvite(copied, { until: 0, uses: 1, device: 'link' }));

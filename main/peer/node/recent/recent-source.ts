@@ -69,9 +69,10 @@ export class RecentSource {
   /** The other peer lacks the records that have voided an admission or a removal, and would apply it. */
   #isVoid({ body, id }: Message): boolean {
     const { roster } = this.#deps.group;
-    const said = payloadOf(body);
-    if (said.kind === 'admission') return roster?.admittedDevices.get(said.who)?.voucher?.id !== id;
-    if (said.kind === 'retirement') return roster?.isFinallyRetired(said.who) !== true;
-    return said.kind === 'removal' && roster?.removed.get(said.who)?.id !== id;
+    const payload = payloadOf(body);
+    if (payload.kind === 'admission')
+      return roster?.admittedDevices.get(payload.who)?.voucher?.id !== id;
+    if (payload.kind === 'retirement') return roster?.isFinallyRetired(payload.who) !== true;
+    return payload.kind === 'removal' && roster?.removed.get(payload.who)?.id !== id;
   }
 }

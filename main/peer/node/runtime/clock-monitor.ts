@@ -39,7 +39,7 @@ export class ClockMonitor {
   }
 
   receiveTime(from: PeerKey, at: number): void {
-    this.#warn(this.#skew.note(from, at, wallNow(), !this.#deps.group.isNewcomer(from)));
+    this.#warn(this.#skew.note(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
   }
 
   disconnected(key: PeerKey): void {
@@ -55,7 +55,7 @@ export class ClockMonitor {
   /** Warns if this computer's clock looks wrong, or if skew makes one of the user's invites expire early. */
   check(): void {
     this.#countedAt = monotonicNow();
-    this.#warn(this.#skew.count(this.#deps.group.isNewcomer));
+    this.#warn(this.#skew.count(this.#deps.group.wasNeverVoter));
   }
 
   #warn(behindMs: number | null): void {

@@ -48,8 +48,8 @@ export class ClockSkew {
   }
 
   /** Starts counting the offsets of peers that have become voters. Returns the same as `note`. */
-  count(isNewcomer: (who: PeerKey) => boolean): number | null {
-    const members = [...this.#newcomers].filter((who) => !isNewcomer(who));
+  count(wasNeverVoter: (who: PeerKey) => boolean): number | null {
+    const members = [...this.#newcomers].filter((who) => !wasNeverVoter(who));
     const behind = members.map((who) => this.note(who, this.#ahead.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }

@@ -81,7 +81,7 @@ export function groupSeedsByHost(seeds: readonly string[]): readonly string[] {
 export class Diagnostics {
   readonly #deps: DiagnosticsDeps;
   #calledAt = -Infinity;
-  #called: ((isReached: boolean) => void) | null = null;
+  #onDialBackResult: ((isReached: boolean) => void) | null = null;
 
   constructor(deps: DiagnosticsDeps) {
     this.#deps = deps;
@@ -111,8 +111,8 @@ export class Diagnostics {
 
   /** Handles callback requests and results; false for any other presence. */
   take(who: PeerKey, presence: Presence): boolean {
-    if (presence.kind === 'call-me') void this.#callBack(who);
-    else if (presence.kind === 'called') this.#called?.(presence.isReached);
+    if (presence.kind === 'dial-back') void this.#dialBack(who);
+    else if (presence.kind === 'dial-back-result') this.#onDialBackResult?.(presence.isReached);
     else return false;
     return true;
   }
@@ -179,16 +179,16 @@ export class Diagnostics {
   async #requestCallback(helper: PeerId): Promise<boolean | null> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(null), CALL_MS);
-      this.#called = (isReached) => {
+      this.#onDialBackResult = (isReached) => {
         clearTimeout(timer);
         resolve(isReached);
       };
-      this.#deps.network.sendPresence({ kind: 'call-me' }, helper);
+      this.#deps.network.sendPresence({ kind: 'dial-back' }, helper);
     });
   }
 
   /** Probes a member at its advertised addresses only. */
-  async #callBack(who: PeerKey): Promise<void> {
+  async #dialBack(who: PeerKey): Promise<void> {
     const member = this.#deps.status.current().members.find(({ key }) => key === who);
     const now = performance.now();
     if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
@@ -196,7 +196,7 @@ export class Diagnostics {
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(places.map((place) => network.probePort(place)));
     this.#deps.network.sendPresence(
-      { kind: 'called', isReached: answers.includes('answers') },
+      { kind: 'dial-back-result', isReached: answers.includes('answers') },
       member.id,
     );
   }

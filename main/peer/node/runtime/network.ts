@@ -208,7 +208,7 @@ export class PeerNetwork {
         promised: () => core.durablePromise,
         admit: group.refusalFor,
         hasVote: group.hasVote,
-        isNewcomer: group.isStranger,
+        isStranger: group.isStranger,
         mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,
         host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,

@@ -34,7 +34,7 @@ interface Watched {
   readonly self: () => Member;
   /** Adds the members' newest names. */
   readonly namesOf: (status: ReplicaStatus) => PeerStatus;
-  readonly witness: PeerTraceListener;
+  readonly onTrace: PeerTraceListener;
 }
 
 export class Tracer {
@@ -66,7 +66,7 @@ export class Tracer {
     const [at, peer] = [monotonicNow(), self.id];
     const status = replica.status();
     const beginning = traceStart(self, { log, commitIndex: look.commitIndex, pending }, readText);
-    this.#watched.witness([
+    this.#watched.onTrace([
       { at, peer, ...beginning },
       ...this.#memberList(status, { at, peer }),
       { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
@@ -79,7 +79,7 @@ export class Tracer {
     const events = traceTurn(now, { inputs, ready }, readText);
     const known = ready.status === null ? [] : this.#memberList(ready.status, now);
     const all = [...known, ...events, ...this.#health(now)];
-    if (all.length > 0) this.#watched.witness(all);
+    if (all.length > 0) this.#watched.onTrace(all);
   }
 
   /** The failure detector's state, throttled. */

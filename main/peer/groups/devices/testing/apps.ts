@@ -19,7 +19,7 @@ import {
 } from '../../../node/testing/peers.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
-import type { OpenGroup } from '../../open-group.ts';
+import type { GroupSession } from '../../open-group.ts';
 import { openSettingsStore, type SettingsStore } from '../../settings-store.ts';
 import { SuspendablePeers } from '../../suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';
@@ -131,13 +131,13 @@ export class TestApp {
     return this.#groups.map((group) => group.card().name).sort();
   }
 
-  get #groups(): readonly OpenGroup[] {
+  get #groups(): readonly GroupSession[] {
     return this.manager
       .list()
       .filter((group) => group.status !== null && !group.hasMembershipEnded);
   }
 
-  group(name: string): OpenGroup {
+  group(name: string): GroupSession {
     return must(
       this.#groups.find((group) => group.card().name === name),
       `a group ${name}`,
@@ -158,8 +158,8 @@ export class TestApp {
   }
 
   texts(name: string): readonly string[] {
-    const { conversation, waiting } = this.group(name).view();
-    const said = [...conversation.rows, ...waiting.map((message) => message.said)];
+    const { conversation, pending } = this.group(name).snapshot();
+    const said = [...conversation.rows, ...pending.map((message) => message.said)];
     return said.flatMap((one) => (one.kind === 'text' ? [one.text] : []));
   }
 
@@ -191,7 +191,7 @@ export class TestApp {
   /** Reads to the end, as the window does. */
   read(name: string): void {
     const group = this.group(name);
-    group.readState.markRead({ seq: group.view().conversation.seq });
+    group.readState.markRead({ seq: group.snapshot().conversation.seq });
   }
 
   async offerLink(route: LinkRoute = 'computer'): Promise<string> {

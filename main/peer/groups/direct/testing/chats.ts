@@ -74,7 +74,7 @@ export function untilChatting(a: TestApp, b: TestApp, texts: readonly string[]):
     ] as const) {
       expect(app.manager.list().filter((group) => group.card().name === name)).toHaveLength(1);
       expect(app.texts(name).toSorted()).toEqual(texts);
-      expect(app.group(name).view().waiting).toEqual([]);
+      expect(app.group(name).snapshot().pending).toEqual([]);
     }
     expect(a.card(b.name).group).toBe(b.card(a.name).group);
   });
