@@ -17,7 +17,7 @@ import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.t
 import { messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
-import { GroupProfile } from '../shared/record/group-state.ts';
+import { GroupProfile } from '../shared/record/group-profile.ts';
 import { DELETION, deletionOf, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';

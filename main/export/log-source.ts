@@ -15,7 +15,7 @@ import type {
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { GroupProfile } from '../../shared/record/group-state.ts';
+import { GroupProfile } from '../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { type Filings, topicOf } from '../../shared/record/topic.ts';

@@ -111,7 +111,7 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** Requests about a group, open or not; handled by main/peer/groups/open-group.ts. */
+/** Requests about a group, open or not; handled by main/peer/groups/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),

@@ -10,7 +10,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { FileImport } from '../files/import.ts';
 import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
-import { localised, notReady } from './window/error-text.ts';
+import { localised, notReady } from './error-text.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {

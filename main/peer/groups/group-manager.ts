@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
-import { GroupSession, type GroupSessionOptions } from './open-group.ts';
+import { GroupSession, type GroupSessionOptions } from './group-session.ts';
 import { inviteGroupId, type OpenParams, reopenParams, resumeJoinParams } from './opening.ts';
 import { compareInList } from './overview/group-marks.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';

@@ -41,9 +41,9 @@ import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { UserCommands } from './user-commands.ts';
-import { mostPromisingOf, warningText } from './window/error-text.ts';
-import { formErrorFor } from './window/form-errors.ts';
-import type { Prefill } from './window/onboarding-defaults.ts';
+import { mostPromisingOf, warningText } from './error-text.ts';
+import { formErrorFor } from './form-errors.ts';
+import type { Prefill } from './onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;

@@ -17,7 +17,7 @@ import { hexOf } from '../bytes.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../node/membership/ids.ts';
 import type { JoinRoute } from './join-route.ts';
-import type { Prefill } from './window/onboarding-defaults.ts';
+import type { Prefill } from './onboarding-defaults.ts';
 
 /** How a group is to be opened. */
 export interface OpenParams extends JoinRoute {

@@ -25,7 +25,7 @@ import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
 import type { GroupPeer, PeerHandle } from './peer-handle.ts';
-import { localised, notReady } from './window/error-text.ts';
+import { localised, notReady } from './error-text.ts';
 
 const DAY_MS = 24 * 3_600_000;
 

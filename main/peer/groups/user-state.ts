@@ -11,7 +11,7 @@ import type { DeviceOptions } from './devices/device-options.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
-import type { GroupSession } from './open-group.ts';
+import type { GroupSession } from './group-session.ts';
 import type { GroupPeer } from './peer-handle.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';

@@ -108,7 +108,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'span !== undefined',
   },
   'name-is-for-a-device': {
-    file: '../record/group-state.ts',
+    file: '../record/group-profile.ts',
     find: 'this.#persons()?.finalPersonOf(whom) ?? whom',
     replace: 'whom',
   },

@@ -1,7 +1,7 @@
 /** One simulated peer's derived state: the product's roster, profile and fold, fed as a real peer feeds them. */
 import type { MessageId, PeerKey } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
-import { GroupProfile } from '../../record/group-state.ts';
+import { GroupProfile } from '../../record/group-profile.ts';
 import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';

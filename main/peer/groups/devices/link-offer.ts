@@ -11,7 +11,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { Alarm } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupPeer } from '../peer-handle.ts';
-import { refusalText, notReady } from '../window/error-text.ts';
+import { refusalText, notReady } from '../error-text.ts';
 import {
   type DeviceNote,
   type DeviceProfile,

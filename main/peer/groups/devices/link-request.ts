@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { refusalText } from '../window/error-text.ts';
+import { refusalText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';

@@ -6,7 +6,7 @@ import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';

@@ -15,7 +15,7 @@ import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';

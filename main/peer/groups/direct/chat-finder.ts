@@ -6,7 +6,7 @@ import { bytesOfBase64Url, hexOf } from '../../bytes.ts';
 import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import { inviteGroupId } from '../opening.ts';
 import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';

@@ -12,7 +12,7 @@ import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinParams, startParams } from '../opening.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
 

@@ -17,13 +17,13 @@ import { base64UrlOf } from '../../bytes.ts';
 import { monotonicNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { ComposerState } from '../window/composer-state.ts';
 import {

@@ -11,7 +11,7 @@ import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupPeer, PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { localised, notReady } from '../window/error-text.ts';
+import { localised, notReady } from '../error-text.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */

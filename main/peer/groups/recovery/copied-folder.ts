@@ -5,9 +5,9 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusalText, notReady } from '../window/error-text.ts';
+import { refusalText, notReady } from '../error-text.ts';
 
 export async function rekeyCopy(
   group: GroupSession,

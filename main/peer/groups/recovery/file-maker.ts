@@ -10,7 +10,7 @@ import { boxOfSecret } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import { asCarriers, type Running } from '../user/running-group.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';

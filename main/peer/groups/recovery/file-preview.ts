@@ -5,7 +5,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import {
   openRecoveryFile,
   readRecoveryFile,

@@ -12,7 +12,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { allRunning, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { notReady } from '../window/error-text.ts';
+import { notReady } from '../error-text.ts';
 import {
   isRevokedIn,
   obstacleToRecovery,

@@ -2,7 +2,7 @@
 import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import type { GroupPeer } from '../peer-handle.ts';
 
 /** An open group with a snapshot of its peer and status. */

@@ -17,7 +17,7 @@ import { draftKey } from '../drafts/draft-keys.ts';
 import { Drafts } from '../drafts/drafts.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import { inviteGroupId } from '../opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 

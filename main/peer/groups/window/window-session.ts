@@ -32,7 +32,7 @@ import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { GroupListener, GroupManager } from '../group-manager.ts';
 import type { JoinRoute } from '../join-route.ts';
-import type { GroupSession } from '../open-group.ts';
+import type { GroupSession } from '../group-session.ts';
 import {
   inviteGroupId,
   inviteHasRelays,
@@ -47,9 +47,9 @@ import type { JoinRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { UserState } from '../user-state.ts';
 import { ComposerState } from './composer-state.ts';
-import { warningText } from './error-text.ts';
+import { warningText } from '../error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
-import { ALL_INTERFACES, type Prefill, proposeIdentity } from './onboarding-defaults.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../onboarding-defaults.ts';
 import { StatusPoller } from './status-poller.ts';
 
 export interface WindowSessionOptions {

@@ -19,7 +19,7 @@ import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { AliasDirectory } from '../../../../shared/record/direct.ts';
-import { GroupProfile } from '../../../../shared/record/group-state.ts';
+import { GroupProfile } from '../../../../shared/record/group-profile.ts';
 import { FEATURES, isControlRecord, RETIREMENT } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topics.ts';
 import { verifySignature } from '../../keys/identity.ts';

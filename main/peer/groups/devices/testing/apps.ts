@@ -19,7 +19,7 @@ import {
 } from '../../../node/testing/peers.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
-import type { GroupSession } from '../../open-group.ts';
+import type { GroupSession } from '../../group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../settings-store.ts';
 import { SuspendablePeers } from '../../suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';

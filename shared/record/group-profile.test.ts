@@ -4,7 +4,7 @@ import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
-import { GroupProfile } from './group-state.ts';
+import { GroupProfile } from './group-profile.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
 

@@ -2,12 +2,12 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
-import { PINS_MAX } from '../../../../shared/group-info/limits.ts';
-import { groupEndingText } from '../../../../shared/i18n/endings.ts';
-import { t } from '../../../../shared/i18n/texts.ts';
-import type { JoinFailureCause, PeerError, RejectionReason } from '../../../../shared/model.ts';
-import { err, type Result } from '../../../../shared/result.ts';
-import { hasDhtAddress } from '../../addresses.ts';
+import { PINS_MAX } from '../../../shared/group-info/limits.ts';
+import { groupEndingText } from '../../../shared/i18n/endings.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { JoinFailureCause, PeerError, RejectionReason } from '../../../shared/model.ts';
+import { err, type Result } from '../../../shared/result.ts';
+import { hasDhtAddress } from '../addresses.ts';
 
 /** The text for a warning from a running peer. */
 export function warningText(error: PeerError): string {

@@ -48,7 +48,7 @@ import {
   type TopicReadState,
   type UnreadMessage,
 } from './conversation.ts';
-import { ReadMarkSync } from './devices/read-mark-sync.ts';
+import { ReadMarkSync } from './read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
 import {
   type ContentEvent,
@@ -68,8 +68,8 @@ import type { SettingsStore } from './settings-store.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
-import { ALL_INTERFACES } from './window/onboarding-defaults.ts';
-import { StatusPollThrottle } from './window/status-throttle.ts';
+import { ALL_INTERFACES } from './onboarding-defaults.ts';
+import { StatusPollThrottle } from './status-throttle.ts';
 
 export interface GroupSessionOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;

@@ -8,9 +8,9 @@ import {
   type PeerId,
   type PeerKey,
   type Seq,
-} from '../../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../../shared/persons.ts';
-import type { ReadMarks } from './device-note.ts';
+} from '../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import type { ReadMarks } from './devices/device-note.ts';
 
 export interface ReadMarkSyncOptions {
   readonly readTo: () => Seq;
