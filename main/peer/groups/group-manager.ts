@@ -12,7 +12,7 @@ import { GroupSession, type GroupSessionOptions } from './group-session.ts';
 import { inviteGroupId, type OpenParams, reopenParams, resumeJoinParams } from './opening.ts';
 import { compareInList } from './overview/group-marks.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
-import type { UnreplicatedCounts } from './window/quit-warning.ts';
+import type { UnreplicatedCounts } from './unreplicated.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {

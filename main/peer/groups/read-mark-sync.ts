@@ -10,7 +10,7 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../shared/persons.ts';
-import type { ReadMarks } from './devices/device-note.ts';
+import type { ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncOptions {
   readonly readTo: () => Seq;

@@ -10,7 +10,9 @@ import type { GroupRecord } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Answered } from '../view/view-messages.ts';
-import type { ReadMarks } from './devices/device-note.ts';
+
+/** How far the user has read: in the group, in each topic, and in each author's pending messages. */
+export type ReadMarks = Pick<GroupRecord, 'readIn' | 'readPending'> & { readonly readTo: Seq };
 
 export interface ReadStateOptions {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'updateGroupLater'>;

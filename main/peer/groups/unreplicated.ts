@@ -4,6 +4,15 @@ import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
+/** Counts of one group's unreplicated messages and files. */
+export interface UnreplicatedCounts {
+  readonly name: string;
+  readonly messages: number;
+  readonly files: number;
+  /** The messages only wait to be posted to the mailbox. */
+  readonly isByMail?: boolean;
+}
+
 /** The state of an open group. */
 export interface ReplicationState {
   readonly status: PeerStatus;

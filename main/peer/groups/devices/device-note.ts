@@ -48,8 +48,6 @@ export const readMarksSchema = v.object({
   readPending: v.optional(v.record(key, message)),
 });
 
-export type ReadMarks = v.InferOutput<typeof readMarksSchema>;
-
 export const groupOfferSchema = v.object({
   /** `GroupRecord.group`. */
   group: groupId,

@@ -4,11 +4,12 @@
  */
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
+import type { ReadMarks } from '../read-state.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
-import type { DeviceClaim, DeviceNote, GroupOffer, ReadMarks } from './device-note.ts';
+import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import { isConnected, type Membership } from './memberships.ts';
 

@@ -25,7 +25,6 @@ import type { Notifier } from '../notifier.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { ComposerState } from '../window/composer-state.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,
@@ -44,12 +43,19 @@ import { deleteFirstTexts, forgetFirstTexts, sendFirstTexts } from './first-text
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 
+/** The window's composer, through which unsent text moves from one chat to another. */
+interface ChatComposer {
+  readonly textOf: (ref: GroupRef, topic: undefined) => string;
+  readonly returnToDraft: (args: Args<'returnToDraft'>) => void;
+  readonly sendEarly: (args: Args<'sendEarly'>) => void;
+}
+
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
   readonly window: () => {
-    readonly composer: Pick<ComposerState, 'returnToDraft' | 'sendEarly' | 'textOf'>;
+    readonly composer: ChatComposer;
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };

@@ -1,15 +1,7 @@
 /** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
 import { sanitizeLine } from '../../../../shared/sanitize-line.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-
-/** Counts of one group's unreplicated messages and files. */
-export interface UnreplicatedCounts {
-  readonly name: string;
-  readonly messages: number;
-  readonly files: number;
-  /** The messages only wait to be posted to the mailbox. */
-  readonly isByMail?: boolean;
-}
+import type { UnreplicatedCounts } from '../unreplicated.ts';
 
 interface ClosingQuestion {
   readonly message: string;
