@@ -5,7 +5,8 @@
 import * as v from 'valibot';
 import type { WebContents } from 'electron';
 import { register } from 'node:module';
-import type { GroupPeer, PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
+import type { Peer } from '../../../main/peer/assembly/peer.ts';
+import type { PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
 import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
 import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import {
@@ -304,11 +305,11 @@ function isInRange(name: string, value: number): boolean {
 }
 
 /** A stub node that is ready at once, unless it has to discover its group first. */
-const openPeer: PeerOpener<GroupPeer> = async (options, onEvent) => {
+const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
   const checked = checkOptions(options);
   if (!checked.ok) return err(checked.error);
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
-  const peer: GroupPeer = {
+  const peer: Peer = {
     messages: {
       sendMessage: async () => ok(MESSAGE),
       sendFile: async () => ok(MESSAGE),

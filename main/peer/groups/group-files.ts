@@ -8,10 +8,11 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
+import type { Peer } from '../assembly/peer.ts';
 import type { FileImport } from '../files/import.ts';
 import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
 import { localised, notReady } from './error-text.ts';
-import type { GroupPeer, PeerHandle } from './peer-handle.ts';
+import type { PeerHandle } from './peer-handle.ts';
 
 export class GroupFiles implements FileAnswers {
   readonly #peer: PeerHandle;
@@ -104,7 +105,7 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
-  async #files(): Promise<GroupPeer['files']> {
+  async #files(): Promise<Peer['files']> {
     const { files } = await this.#peer.whenRunning();
     await files.loaded;
     return files;

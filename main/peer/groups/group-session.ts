@@ -35,6 +35,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
+import type { Peer } from '../assembly/peer.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
@@ -60,7 +61,7 @@ import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import { inviteGroupId, inviteGroupName } from './opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
-import type { GroupPeer, PeerHandle, PeerOpener } from './peer-handle.ts';
+import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReadState } from './read-state.ts';
 import type { GroupRecord } from './settings-schema.ts';
@@ -583,7 +584,7 @@ export class GroupSession implements GroupAnswers {
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
-  #clocksOf(node: GroupPeer): Clocks {
+  #clocksOf(node: Peer): Clocks {
     const { ahead, now } = node.clocks;
     const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));

@@ -11,8 +11,8 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
-import type { PeerOptions } from '../assembly/peer.ts';
-import type { GroupPeer, PeerHandle } from './peer-handle.ts';
+import type { Peer, PeerOptions } from '../assembly/peer.ts';
+import type { PeerHandle } from './peer-handle.ts';
 import { SuspendablePeers } from './suspendable-peer.ts';
 import {
   NO_DEVICES,
@@ -77,7 +77,7 @@ beforeEach(async () => {
 async function openPeerHandle(
   { port }: PeerOptions,
   tell: (event: PeerEvent) => void,
-): Promise<Result<GroupPeer, PeerError>> {
+): Promise<Result<Peer, PeerError>> {
   ports.push(port);
   const number = ports.length;
   await opening;

@@ -7,11 +7,11 @@ import type { PeerError, PeerEvent, PeerStatus } from '../../../shared/model.ts'
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { LeaveMode } from '../assembly/peer.ts';
+import type { LeaveMode, Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { disconnectedStatus } from '../node/runtime/status.ts';
 import { endsGroup } from './form-errors.ts';
-import type { GroupPeer, PeerOpener, PeerHandle } from './peer-handle.ts';
+import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer, milliseconds. */
 const retryMs = 1_000;
@@ -20,11 +20,11 @@ const quietTries = 10;
 
 /** Opens the peers of all groups, and suspends and resumes them together. */
 export class SuspendablePeers {
-  readonly #open: PeerOpener<GroupPeer>;
+  readonly #open: PeerOpener<Peer>;
   /** The handles that are not closed. */
   readonly #peers = new Set<SuspendablePeer>();
 
-  constructor(open: PeerOpener<GroupPeer>) {
+  constructor(open: PeerOpener<Peer>) {
     this.#open = open;
   }
 
@@ -67,7 +67,7 @@ interface Suspension {
 }
 
 interface SuspendablePeerDeps {
-  readonly reopen: () => Promise<Result<GroupPeer, PeerError>>;
+  readonly reopen: () => Promise<Result<Peer, PeerError>>;
   /** Emits an event to the group. */
   readonly emit: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
@@ -75,7 +75,7 @@ interface SuspendablePeerDeps {
 }
 
 class SuspendablePeer implements PeerHandle {
-  #peer: GroupPeer;
+  #peer: Peer;
   readonly #deps: SuspendablePeerDeps;
   #suspension: Suspension | null = null;
   /** The computer sleeps, or is about to. */
@@ -85,12 +85,12 @@ class SuspendablePeer implements PeerHandle {
   /** Serialises suspending and resuming, however fast the lid is closed and opened. */
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(peer: GroupPeer, deps: SuspendablePeerDeps) {
+  constructor(peer: Peer, deps: SuspendablePeerDeps) {
     this.#peer = peer;
     this.#deps = deps;
   }
 
-  get last(): GroupPeer {
+  get last(): Peer {
     return this.#peer;
   }
 
@@ -119,7 +119,7 @@ class SuspendablePeer implements PeerHandle {
   /**
    * After a permanent close this returns the closed peer, which rejects commands, so a text returns to the composer.
    */
-  async whenRunning(): Promise<GroupPeer> {
+  async whenRunning(): Promise<Peer> {
     while (this.#suspension !== null) await this.#suspension.over;
     return this.#peer;
   }

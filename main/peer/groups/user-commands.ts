@@ -20,11 +20,12 @@ import type { Attachment } from '../../../shared/record/attachment.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
+import type { Peer } from '../assembly/peer.ts';
 import { pictureReadersOf } from '../group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../view/export-source.ts';
 import type { Conversation } from './conversation.ts';
 import { GroupFiles } from './group-files.ts';
-import type { GroupPeer, PeerHandle } from './peer-handle.ts';
+import type { PeerHandle } from './peer-handle.ts';
 import { localised, notReady } from './error-text.ts';
 
 const DAY_MS = 24 * 3_600_000;
@@ -170,7 +171,7 @@ export class UserCommands implements UserCommandAnswers {
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
   async run<Value>(
-    command: (peer: GroupPeer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+    command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
     return localised(await command(await this.#options.peer.whenRunning()));
   }

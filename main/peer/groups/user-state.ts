@@ -6,13 +6,13 @@ import type { AppView, GroupEvent, GroupRef } from '../../../shared/ipc/contract
 import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { lazy } from '../../../shared/lazy.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
+import type { Peer } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import type { DeviceOptions } from './devices/device-options.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
 import type { GroupSession } from './group-session.ts';
-import type { GroupPeer } from './peer-handle.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 
@@ -46,7 +46,7 @@ export class UserState implements GroupListener {
     () => new Promise<void>((resolve) => setTimeout(resolve, FIRST_SCREEN_MS)),
   );
   /** For each peer, the part of its last status that the services depend on. */
-  readonly #summaries = new WeakMap<GroupPeer, string>();
+  readonly #summaries = new WeakMap<Peer, string>();
 
   constructor(options: UserStateOptions) {
     const { log, manager, pages, store: settings, window } = options;

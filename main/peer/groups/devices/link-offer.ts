@@ -8,9 +8,9 @@ import { pairingLinkOf } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { Alarm } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 import { refusalText, notReady } from '../error-text.ts';
 import {
   type DeviceNote,
@@ -95,7 +95,7 @@ export class LinkOffer {
     await this.#deps.pairing.close();
   }
 
-  async #makeLink(peer: GroupPeer, until: number): Promise<Result<string, PeerError>> {
+  async #makeLink(peer: Peer, until: number): Promise<Result<string, PeerError>> {
     const { relays } = this.#deps.reach;
     const chosen = relays.length > 0 ? await peer.mailbox.chooseRelays({ relays }) : ok(null);
     if (!chosen.ok) return chosen;

@@ -4,11 +4,12 @@
  */
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import type { Logger } from '../../logger.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
 import { removeFolder } from '../group-folders.ts';
-import type { GroupPeer, PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
@@ -48,7 +49,7 @@ export class Pairing {
     this.#deps = deps;
   }
 
-  open(options: PairingOptions): Promise<Result<GroupPeer, PeerError>> {
+  open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
     void this.close();
     this.#current = options;
     const opened = this.#turn.then(() => this.#open(options));
@@ -75,7 +76,7 @@ export class Pairing {
     }));
   }
 
-  async #open(options: PairingOptions): Promise<Result<GroupPeer, PeerError>> {
+  async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
     const { folder: data, host, log, openPeerHandle } = this.#deps;
     const { anywhere, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();

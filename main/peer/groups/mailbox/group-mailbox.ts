@@ -7,9 +7,10 @@ import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.
 import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
-import type { GroupPeer, PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { localised, notReady } from '../error-text.ts';
 import type { RelaySupply } from './relay-supply.ts';
@@ -120,7 +121,7 @@ export class GroupMailbox implements MailboxAnswers {
   }
 
   async #run(
-    command: (peer: GroupPeer) => Promise<Result<unknown, PeerError>>,
+    command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
     const peer = await this.#options.peer()?.whenRunning();
     if (peer === undefined) return notReady(t.errors.notOpen);

@@ -15,9 +15,8 @@ import { unsignedText } from '../../../../shared/record/testing/unsigned.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
-import type { PeerOptions } from '../../assembly/peer.ts';
+import type { Peer, PeerOptions } from '../../assembly/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 
 /** The event of a peer that knows its group. */
 export const ready = {
@@ -55,7 +54,7 @@ export class FakeNode {
   left: Promise<void> = Promise.resolve();
   invite: string = ready.invite;
   outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
-  mailbox: GroupPeer['mailbox'] = UNUSED_MAILBOX;
+  mailbox: Peer['mailbox'] = UNUSED_MAILBOX;
   status: (commit: number) => PeerStatus = statusAt;
   readonly #listeners = new Map<string, (event: PeerEvent) => void>();
 
@@ -81,7 +80,7 @@ export class FakeNode {
   readonly open = async (
     options: PeerOptions,
     onEvent: (event: PeerEvent) => void,
-  ): Promise<Result<GroupPeer, PeerError>> => {
+  ): Promise<Result<Peer, PeerError>> => {
     const folder = basename(options.data);
     this.opened.push(options);
     this.#listeners.set(folder, onEvent);
@@ -140,7 +139,7 @@ export class FakeNode {
 }
 
 /** The mailbox of a group that does not use one. */
-export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
+export const UNUSED_MAILBOX: Peer['mailbox'] = {
   chooseRelays: async () => ok('01900000-0000-7000-8000-00000000000e'),
   stayOut: async () => {},
   deliveries: () => [],
@@ -150,7 +149,7 @@ export const UNUSED_MAILBOX: GroupPeer['mailbox'] = {
 };
 
 /** The device commands of a peer whose user has one device, and gets no other. */
-export const NO_DEVICES: GroupPeer['devices'] = {
+export const NO_DEVICES: Peer['devices'] = {
   invitationsOf: () => [],
   invites: () => [],
   makeInvite: () => Promise.resolve(err({ code: 'NOT_READY', message: 'no links', fatal: false })),
@@ -158,7 +157,7 @@ export const NO_DEVICES: GroupPeer['devices'] = {
 };
 
 /** The commands of a peer whose group is no direct chat, and does not become one. */
-export const NOT_DIRECT: GroupPeer['direct'] = {
+export const NOT_DIRECT: Peer['direct'] = {
   terms: null,
   aliases: [],
   addAlias: () => Promise.resolve(false),
@@ -169,7 +168,7 @@ export const NOT_DIRECT: GroupPeer['direct'] = {
 };
 
 /** The notes of a peer that has none and writes none. */
-export const NO_NOTES: GroupPeer['notes'] = {
+export const NO_NOTES: Peer['notes'] = {
   read: () => Promise.resolve([]),
   subscribe: () => () => undefined,
   untilAny: () => new Promise(() => {}),
@@ -177,7 +176,7 @@ export const NO_NOTES: GroupPeer['notes'] = {
 };
 
 /** File sharing of a peer that has no files and accepts none. */
-export const NO_FILES: GroupPeer['files'] = {
+export const NO_FILES: Peer['files'] = {
   loaded: Promise.resolve(),
   undelivered: 0,
   findHolders: () => {},
@@ -192,7 +191,7 @@ export const NO_FILES: GroupPeer['files'] = {
 };
 
 /** Membership commands of a group whose members never change. The user has one invite, with this link. */
-export function fakeMembership(link: () => string): GroupPeer['membership'] {
+export function fakeMembership(link: () => string): Peer['membership'] {
   const invite = { key: keyOf(8), maker: keyOf(7), until: 0, uses: 0, used: 0, isRevoked: false };
   const done = ok('01900000-0000-7000-8000-00000000000f');
   return {
@@ -253,7 +252,7 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
 /** List, topic and group info commands that all give the same answer. */
 export function fakeListsAndTopics(
   answer: () => Promise<SendOutcome>,
-): Pick<GroupPeer, 'info' | 'lists' | 'topics'> {
+): Pick<Peer, 'info' | 'lists' | 'topics'> {
   return {
     info: { pinMessage: answer, describeGroup: answer, setPicture: answer, restrictInfo: answer },
     lists: { pick: answer, addOption: answer, closeList: answer },

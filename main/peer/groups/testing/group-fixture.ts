@@ -2,9 +2,10 @@
 import { NOBODY_NEARBY } from '../../../../shared/ipc/contract.ts';
 import { accountName } from '../../../platform/account-name.ts';
 import { createLogger } from '../../../platform/logger.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { GroupManager, type GroupManagerOptions } from '../group-manager.ts';
-import type { GroupPeer, PeerOpener } from '../peer-handle.ts';
+import type { PeerOpener } from '../peer-handle.ts';
 import { SuspendablePeers } from '../suspendable-peer.ts';
 import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
@@ -19,7 +20,7 @@ const later = async (): Promise<void> => undefined;
 type Given = Partial<GroupManagerOptions & WindowSessionOptions>;
 
 export function createGroupFixture(
-  open: PeerOpener<GroupPeer>,
+  open: PeerOpener<Peer>,
   store: SettingsStore,
   given: Given = {},
 ): {

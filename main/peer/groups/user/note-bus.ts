@@ -2,9 +2,9 @@
 import type * as v from 'valibot';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../../shared/model.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../notes/notes.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type Running, runningOf } from './running-group.ts';
 
@@ -36,7 +36,7 @@ export interface NoteBusOptions<Content> {
 }
 
 interface Subscription {
-  readonly peer: GroupPeer;
+  readonly peer: Peer;
   readonly held: Map<MessageId, Note>;
   /** Absent until the stored notes have been read to their end. */
   stop?: () => void;
@@ -117,7 +117,7 @@ export class NoteBus<Content> {
 
 /** Resolves with the note's id once it is durable here, or with null. */
 export async function writeNote(
-  { notes }: Pick<GroupPeer, 'notes'>,
+  { notes }: Pick<Peer, 'notes'>,
   channel: NoteChannel,
   content: object,
   devices: readonly PeerKey[],

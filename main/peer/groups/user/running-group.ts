@@ -1,9 +1,9 @@
 /** An open group as the code that works across groups sees it. */
 import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface Running {
@@ -11,7 +11,7 @@ export interface Running {
   /** The group's id before any fork, hex. */
   readonly id: string;
   /** Replaced after each suspension and each reopening. */
-  readonly peer: GroupPeer;
+  readonly peer: Peer;
   readonly status: PeerStatus;
 }
 

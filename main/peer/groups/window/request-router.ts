@@ -33,8 +33,8 @@ import {
   USER_COMMAND_REQUESTS,
   WINDOW_REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
-import type { GroupPeer } from '../peer-handle.ts';
 import type { UserCommands } from '../user-commands.ts';
 
 /** A group's handlers. `commands` is null unless the group is open. */
@@ -128,7 +128,7 @@ function inOpenGroup(route: Route<UserCommands>): Route<RequestHandlers> {
   );
 }
 
-function inPeer(route: Route<GroupPeer>): Route<RequestHandlers> {
+function inPeer(route: Route<Peer>): Route<RequestHandlers> {
   return inOpenGroup((commands, name, args) =>
     commands.run((peer) => route(peer, name, args) as never),
   );

@@ -1,4 +1,5 @@
 /** Commands on existing lists (polls, tasks, queues), and their results for a headless peer, which has no view. */
+import type { ListAnswers } from '../../../../shared/ipc/requests.ts';
 import {
   type MessageId,
   type PersonKey,
@@ -72,7 +73,7 @@ const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
  */
 const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING, OWN_DELETION]);
 
-export class ListCommands {
+export class ListCommands implements ListAnswers {
   readonly #deps: ListCommandsDeps;
   /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();

@@ -1,5 +1,6 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
+import type { MembershipAnswers } from '../../../../shared/ipc/requests.ts';
 import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
@@ -70,7 +71,7 @@ interface RemovalRequest {
   readonly endsInvites?: boolean | undefined;
 }
 
-export class MembershipCommands {
+export class MembershipCommands implements MembershipAnswers {
   readonly #deps: MembershipCommandsDeps;
 
   constructor(deps: MembershipCommandsDeps) {

@@ -5,6 +5,7 @@
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
+import type { MessageAnswers } from '../../../../shared/ipc/requests.ts';
 import {
   BODY_BYTES_MAX,
   type Hiding,
@@ -96,7 +97,7 @@ interface Named {
   readonly name: string;
 }
 
-export class MessageCommands {
+export class MessageCommands implements MessageAnswers {
   readonly #deps: MessageCommandsDeps;
 
   constructor(deps: MessageCommandsDeps) {
