@@ -201,6 +201,11 @@ export function isAdmittedMember({ removed, uninvited }: MemberEntry): boolean {
   return removed !== true && uninvited !== true;
 }
 
+/** Whether a peer is connected, and the failure detector does not suspect it. */
+export function isLive(peer: Pick<PeerView, 'connected' | 'suspected'>): boolean {
+  return peer.connected && !peer.suspected;
+}
+
 /** Whether the member has neither left permanently nor been removed. */
 export function isCurrentMember({ departed, removed }: MemberEntry): boolean {
   return departed !== true && removed !== true;

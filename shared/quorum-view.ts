@@ -2,7 +2,7 @@
  * The quorum as the UI explains it: which voters are connected, whether they suffice, and which absent voters could
  * complete it. The quorum rule itself is in protocol/quorum.ts.
  */
-import type { PeerStatus, PeerId } from './model.ts';
+import { isLive, type PeerId, type PeerStatus } from './model.ts';
 import { isQuorum } from './protocol/quorum.ts';
 
 export interface QuorumView {
@@ -35,7 +35,7 @@ interface QuorumStatus extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */
 export function viewQuorum(status: QuorumStatus): QuorumView {
   const { lists } = status;
-  const heard = new Set(status.peers.filter((p) => p.connected && !p.suspected).map((p) => p.id));
+  const heard = new Set(status.peers.filter(isLive).map((p) => p.id));
   const members = ascending(new Set(lists.flat()));
   const connected = members.filter((id) => id === status.id || heard.has(id));
   const absent = members.filter((id) => !connected.includes(id));

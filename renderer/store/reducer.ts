@@ -17,13 +17,14 @@ import {
   type Settings,
 } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/reach.ts';
-import type {
-  FileState,
-  MessageId,
-  PeerStatus,
-  PendingMessage,
-  PersonKey,
-  Seq,
+import {
+  type FileState,
+  isLive,
+  type MessageId,
+  type PeerStatus,
+  type PendingMessage,
+  type PersonKey,
+  type Seq,
 } from '../../shared/model.ts';
 import type { Mute } from '../../shared/mute.ts';
 import { selfOf } from '../../shared/persons.ts';
@@ -601,6 +602,6 @@ function clearDivider(state: ChatState): ChatState {
 
 /** Whether other peers have final messages that this peer still lacks. */
 function isCatchingUp({ conversation, status }: ChatState): boolean {
-  const others = status?.peers.filter(({ connected, suspected }) => connected && !suspected) ?? [];
+  const others = status?.peers.filter(isLive) ?? [];
   return others.some(({ commit }) => commit > conversation.seq);
 }

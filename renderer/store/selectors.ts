@@ -3,10 +3,11 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   isCurrentMember,
+  isLive,
   type MemberEntry,
-  type PeerStatus,
   type PeerId,
   type PeerKey,
+  type PeerStatus,
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
@@ -211,7 +212,7 @@ export function canSendToGroup(status: PeerStatus | null): boolean {
 /** Whether no other member is online. */
 export function isAlone({ id, leader, peers }: PeerStatus): boolean {
   if (leader !== null && leader !== id) return false;
-  return !peers.some((peer) => peer.connected && !peer.suspected);
+  return !peers.some(isLive);
 }
 
 /** All current members, sorted by name and split into online (the user first) and offline. */

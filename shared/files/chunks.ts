@@ -2,8 +2,8 @@
  * Files are transferred in chunks, each verified on its own, so any peer can serve any chunk. A record holds one file
  * digest, which covers the size and the manifest: the list of chunk digests.
  */
-import type { Sha256 } from '../record/record.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 export const FILE_CHUNK_BYTES = 1024 * 1024;

@@ -5,8 +5,8 @@
  */
 import type { PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { readKey } from '../protocol/wire/key.ts';
-import type { Sha256 } from '../record/record.ts';
 
 /** How many other peers must hold a file before a peer evicts its copy. */
 export const MIN_OTHER_REPLICAS = 2;

@@ -11,16 +11,10 @@ import type { PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Message } from '../protocol/types.ts';
+import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
-import {
-  deletedBy,
-  isControlRecord,
-  isErased,
-  chainedLength,
-  chainedPart,
-  type Sha256,
-} from './record.ts';
+import { deletedBy, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
 
 /** A deletion embedded in an erased record. Its author is that record's, unless its content names another device. */
 type Deletion = Omit<Message, 'id'>;

@@ -7,7 +7,7 @@ import type { Features } from '../features.ts';
 import type { MemberEntry, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
-import { payloadOf } from './payload.ts';
+import { type IsSigned, payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 
 type Persons = Pick<
@@ -25,7 +25,7 @@ interface Naming {
 }
 
 export class GroupProfile {
-  readonly #isSigned: (message: Message) => boolean;
+  readonly #isSigned: IsSigned;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest pending name of each device, and of the group, in arrival order. */
   readonly #pending = new Map<PeerKey | null, Naming>();
@@ -39,10 +39,7 @@ export class GroupProfile {
   readonly #joined = new Map<PeerKey, Seq>();
 
   /** `isSigned` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
-  constructor(
-    isSigned: (message: Message) => boolean,
-    persons: () => Persons | undefined = () => undefined,
-  ) {
+  constructor(isSigned: IsSigned, persons: () => Persons | undefined = () => undefined) {
     this.#persons = persons;
     this.#isSigned = isSigned;
   }

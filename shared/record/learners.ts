@@ -3,7 +3,7 @@ import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
 import type { Member, Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
-import { type Payload, verifiedPayloadOf } from './payload.ts';
+import { type IsSigned, type Payload, verifiedPayloadOf } from './payload.ts';
 import { BROWSERS, LEARNER } from './record.ts';
 import type { Roster } from './roster.ts';
 
@@ -20,7 +20,7 @@ type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
  * only in the record right after the admission, and only until the member has spoken.
  */
 export class LearnerDirectory {
-  readonly #isSigned: (message: Message) => boolean;
+  readonly #isSigned: IsSigned;
   readonly #rights: () => Rights | undefined;
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
@@ -31,7 +31,7 @@ export class LearnerDirectory {
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
   /** `rights` is the group's roster; undefined until this peer has a group. */
-  constructor(isSigned: (message: Message) => boolean, rights: () => Rights | undefined) {
+  constructor(isSigned: IsSigned, rights: () => Rights | undefined) {
     this.#isSigned = isSigned;
     this.#rights = rights;
   }

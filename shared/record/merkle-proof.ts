@@ -3,7 +3,8 @@
  * record carries the signature and its Merkle path, so it can be verified without the others, and a paste of a thousand
  * lines needs few signatures.
  */
-import { SIBLING_HASH_BYTES, MERKLE_DEPTH_MAX, type MerkleProof, type Sha256 } from './record.ts';
+import type { Sha256 } from '../protocol/wire/entry-codec.ts';
+import { SIBLING_HASH_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
 
 /** The most records under one signature. */
 export const SIGNED_BATCH_MAX = 2 ** MERKLE_DEPTH_MAX;

@@ -13,6 +13,7 @@
 import { assert } from '../assert.ts';
 import type { MessageId, PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
 
@@ -152,9 +153,6 @@ const chainedByDepth = Array.from(
 export type Allocate = (length: number) => Uint8Array;
 
 const newBytes: Allocate = (length) => new Uint8Array(length);
-
-/** Computes SHA-256. `into` avoids an allocation for a result that the caller does not retain. */
-export type Sha256 = (bytes: Uint8Array, into?: Uint8Array) => Uint8Array;
 
 /** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
 const digestInput = new Uint8Array(73 + DIGEST_BYTES);

@@ -19,7 +19,7 @@ import {
 } from './roster-state.ts';
 import type { Decisions, DeviceSpan } from './decisions.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
-import { payloadOf } from './payload.ts';
+import { type IsSigned, payloadOf } from './payload.ts';
 import {
   APPOINTMENT,
   DEPARTURE,
@@ -41,7 +41,7 @@ export { type Verify, verifyAdmission } from './membership.ts';
 /** Signature checks that the caller provides. */
 export interface RosterChecks {
   /** Whether a message has its author's valid signature. */
-  readonly isSigned: (message: Message) => boolean;
+  readonly isSigned: IsSigned;
   readonly verify: Verify;
 }
 

@@ -140,6 +140,12 @@ function foldEntry(
   }
 }
 
+/** Whether the entry lies between its author's admission and removal. */
+function isMemberAt(members: Decisions['members'], { author, seq }: Entry): boolean {
+  const [from, until] = members.get(author) ?? [Infinity, 0];
+  return from <= seq && seq < until;
+}
+
 /** The entry with a person as its author, in place of a device. */
 function withPersonAsAuthor(entry: Entry, decisions: Decisions): Entry {
   const author = personAt(decisions, entry.author, entry.seq);
@@ -170,8 +176,7 @@ function foldMessage(
       return stayed.has(entry.seq) ? { state, change: null } : withRow(state, entry, payload);
     case 'pick': {
       const { author } = entry;
-      const [from, until] = members.get(author) ?? [Infinity, 0];
-      const belongs = from <= entry.seq && entry.seq < until;
+      const belongs = isMemberAt(members, entry);
       return { state, change: belongs ? { ...payload, author, seq: entry.seq } : null };
     }
     case 'deletion':
@@ -266,8 +271,7 @@ function foldInfo(
   members: Decisions['members'],
 ): Step {
   const { asAdmin, change } = payload;
-  const [from, until] = members.get(entry.author) ?? [Infinity, 0];
-  const isMember = from <= entry.seq && entry.seq < until;
+  const isMember = isMemberAt(members, entry);
   if (!isMember || !isPermitted(change, asAdmin, state.isInfoRestricted === true))
     return { state, change: null };
   const after = change.verb === 'restrict' ? { ...state, isInfoRestricted: change.isOn } : state;

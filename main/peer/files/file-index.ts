@@ -5,7 +5,7 @@
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
 import { FILE } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import { KnownFile } from './known-file.ts';
@@ -26,10 +26,10 @@ export class FileIndex {
   readonly #files = new Map<string, KnownFile>();
   /** The records of the current pictures of the group and its members, each with its author. */
   readonly #pictures = new Map<MessageId, PeerKey>();
-  readonly #isSigned: (message: Message) => boolean;
+  readonly #isSigned: IsSigned;
   readonly #keepsAll: boolean;
 
-  constructor(isSigned: (message: Message) => boolean, keepsAll: boolean) {
+  constructor(isSigned: IsSigned, keepsAll: boolean) {
     this.#isSigned = isSigned;
     this.#keepsAll = keepsAll;
   }

@@ -10,6 +10,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import type { IsSigned } from '../../../shared/record/payload.ts';
 import { deletedBy, FILE } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
@@ -53,7 +54,7 @@ export interface FileSharingDeps {
   readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
   readonly isOver: () => boolean;
-  readonly isSigned: (message: Message) => boolean;
+  readonly isSigned: IsSigned;
   /** A learner may serve a file, but never counts as a copy: its storage can vanish. By default no peer is one. */
   readonly isLearner?: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */

@@ -21,9 +21,10 @@ import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import {
   isCurrentMember,
+  isLive,
   type PeerEvent,
-  type PeerStatus,
   type PeerKey,
+  type PeerStatus,
   type PendingMessage,
   requiresRejoin,
 } from '../../../shared/model.ts';
@@ -180,7 +181,7 @@ export class GroupSession implements GroupAnswers {
   /** Whether another member is connected and not suspected. */
   get hasConnectedPeer(): boolean {
     const peers = this.#openPeer()?.status().peers ?? [];
-    return peers.some(({ connected, suspected }) => connected && !suspected);
+    return peers.some(isLive);
   }
 
   /** Whether there are valid invites that only this peer can admit right now. */
@@ -659,6 +660,6 @@ function heardByOthers({ members }: PeerStatus): readonly PeerKey[] {
 
 /** Whether others may have final messages that this peer lacks. */
 function isBehind({ commit, peers, progress }: PeerStatus): boolean {
-  const others = peers.filter(({ connected, suspected }) => connected && !suspected);
+  const others = peers.filter(isLive);
   return progress !== null || others.length === 0 || others.some((peer) => peer.commit > commit);
 }

@@ -4,7 +4,13 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PeerKey, PeerView, Seq } from '../../../shared/model.ts';
+import {
+  isLive,
+  type MessageId,
+  type PeerKey,
+  type PeerView,
+  type Seq,
+} from '../../../shared/model.ts';
 import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
@@ -110,7 +116,7 @@ export class PresenceTracker {
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
   updateOnline(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
-    const here = peers.filter(({ connected, suspected }) => connected && !suspected);
+    const here = peers.filter(isLive);
     const before = this.#here;
     this.#here = new Set(here.map(({ key }) => key));
     const gone = [...before].filter((key) => !this.#here.has(key));

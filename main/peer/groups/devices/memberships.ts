@@ -4,9 +4,10 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import {
   isCurrentMember,
+  isLive,
   type MemberEntry,
-  type PeerStatus,
   type PeerKey,
+  type PeerStatus,
 } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -121,5 +122,5 @@ export function obstacleTo(
 }
 
 export function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
-  return peers.some((peer) => peer.key === key && peer.connected && !peer.suspected);
+  return peers.some((peer) => peer.key === key && isLive(peer));
 }

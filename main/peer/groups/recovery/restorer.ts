@@ -3,7 +3,7 @@
  * retires the user's earlier devices, whose votes end with them.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import { isCurrentMember, type MemberEntry } from '../../../../shared/model.ts';
+import { isCurrentMember, isLive, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
@@ -101,7 +101,7 @@ export class Restorer {
     const { group, id, peer, status } = running;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
-    const near = status.peers.filter(({ connected, suspected }) => connected && !suspected);
+    const near = status.peers.filter(isLive);
     // A peer's commit index is 0 until it has reported one.
     const isLevel =
       near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);

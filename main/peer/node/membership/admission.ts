@@ -18,7 +18,7 @@ import {
   encodeAdmission,
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
-import { payloadOf } from '../../../../shared/record/payload.ts';
+import { type IsSigned, payloadOf } from '../../../../shared/record/payload.ts';
 import { BROWSERS, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
 import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
@@ -79,7 +79,7 @@ const VOUCHERS_MAX = 32;
 
 export interface AdmissionDeps {
   /** Verifies the author's signature. */
-  readonly isSigned: (message: Message) => boolean;
+  readonly isSigned: IsSigned;
   /** The commit index. */
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;

@@ -6,13 +6,14 @@ import {
   saysLearner,
 } from '../../../../shared/features.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
-import type {
-  MemberEntry,
-  PeerId,
-  PeerKey,
-  PeerView,
-  ReplicaStatus,
-  TopicView,
+import {
+  isLive,
+  type MemberEntry,
+  type PeerId,
+  type PeerKey,
+  type PeerView,
+  type ReplicaStatus,
+  type TopicView,
 } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
@@ -149,7 +150,7 @@ export class Members {
 
   #isOnlyIndirectlyReachable(id: PeerId, peers: readonly PeerView[]): boolean {
     const peer = peers.find((one) => one.id === id);
-    if (peer?.connected === true && !peer.suspected) return false;
+    if (peer !== undefined && isLive(peer)) return false;
     return [...this.#reachableVia.values()].some((ids) => ids.includes(id));
   }
 
