@@ -382,7 +382,7 @@ function openGroups(
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, log });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
-    manager().get(group)?.opener.attempt?.peer?.status().members ?? [];
+    manager().get(group)?.peer?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, log });
 }
 

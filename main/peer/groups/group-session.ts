@@ -1,38 +1,24 @@
 /**
- * One of the user's groups. It connects the group's opener, conversation, read state and presence, turns peer events
- * into renderer events and notifications, and answers the requests about the group as a whole. Entries are emitted in
+ * One of the user's groups. It connects the group's opener, conversation, read state and presence, tracks the peer's
+ * status, and answers the requests about the group as a whole. Entries are emitted in
  * order, and never for a cancelled attempt.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import { t } from '../../../shared/i18n/texts.ts';
 import type {
   ChatColours,
   FormError,
   GroupCard,
-  GroupEvent,
   GroupPhase,
   GroupRef,
   GroupSnapshot,
   InviteReach,
-  ListNotice,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
-import {
-  isCurrentMember,
-  isLive,
-  type PeerEvent,
-  type PeerKey,
-  type PeerStatus,
-  type PendingMessage,
-  requiresRejoin,
-} from '../../../shared/model.ts';
-import { notificationLevelAt } from '../../../shared/mute.ts';
-import { devicesOf, holderOf, personOf, selfOf } from '../../../shared/persons.ts';
+import { isLive, type PeerKey, type PeerStatus, requiresRejoin } from '../../../shared/model.ts';
+import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
@@ -48,35 +34,28 @@ import {
   type ConversationOptions,
   EMPTY_CONVERSATION_VIEW,
   type TopicReadState,
-  type UnreadMessage,
 } from './conversation.ts';
+import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
-import { groupCardOf, groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
-import {
-  type ContentEvent,
-  GroupOpener,
-  type GroupOpenerListener,
-  type OpeningAttempt,
-} from './group-opener.ts';
+import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
+import { GroupOpener, type GroupOpenerListener, type OpeningAttempt } from './group-opener.ts';
 import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
-import type { NotifiableMessage, Notifier } from './notifier.ts';
+import type { Notifier } from './notifier.ts';
 import { inviteGroupId, inviteGroupName } from './opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReadState } from './read-state.ts';
 import type { GroupRecord } from './settings-schema.ts';
-import type { SettingsStore } from './settings-store.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
 import { ALL_INTERFACES } from './onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-throttle.ts';
 
-export interface GroupSessionOptions {
+export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
-  readonly store: SettingsStore;
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
@@ -86,10 +65,6 @@ export interface GroupSessionOptions {
   >;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
-  /** Emits an event to the windows. */
-  readonly emit: (event: GroupEvent) => void;
-  /** The group's card may have changed. */
-  readonly changed: () => void;
   /** A new group could not be opened: see {@link GroupOpener.refusal}. */
   readonly refused: () => void;
 }
@@ -105,6 +80,7 @@ export class GroupSession implements GroupAnswers {
   readonly traceSharing: TraceSharing;
   readonly mailbox: GroupMailbox;
   readonly #options: GroupSessionOptions;
+  readonly #events: EventTranslator;
   #status: PeerStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
@@ -113,10 +89,11 @@ export class GroupSession implements GroupAnswers {
   constructor(ref: GroupRef, options: GroupSessionOptions) {
     this.ref = ref;
     this.#options = options;
+    this.#events = new EventTranslator(this, options);
     this.opener = this.#createOpener();
     this.readState = new ReadState(ref, {
       store: options.store,
-      conversation: () => this.#conversation,
+      conversation: () => this.conversation,
       isRendererStale: () => this.opener.attempt?.isShown === false,
       onRead: () => {
         this.presences.read();
@@ -130,7 +107,7 @@ export class GroupSession implements GroupAnswers {
       emit: options.emit,
       changed: options.changed,
       markAllRead: () => {
-        const seq = this.#conversation?.allTopics.seq;
+        const seq = this.conversation?.allTopics.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
@@ -152,7 +129,7 @@ export class GroupSession implements GroupAnswers {
       log: options.log,
       changed: options.changed,
       supply: options.relaySupply ?? null,
-      peer: () => this.opener.attempt?.peer ?? null,
+      peer: () => this.peer,
     });
   }
 
@@ -163,6 +140,11 @@ export class GroupSession implements GroupAnswers {
   /** The last status that the peer has reported; null unless the group is open. */
   get status(): PeerStatus | null {
     return this.phase.kind === 'open' ? this.#status : null;
+  }
+
+  /** The current peer, also while it is still joining. */
+  get peer(): PeerHandle | null {
+    return this.opener.attempt?.peer ?? null;
   }
 
   /** Null unless the group is open. */
@@ -202,7 +184,7 @@ export class GroupSession implements GroupAnswers {
   /** How many of the user's messages no other peer has yet. With a mailbox: how many are not posted yet. */
   get unreplicatedMessages(): number {
     const status = this.#openPeer()?.status();
-    const conversation = this.#conversation;
+    const conversation = this.conversation;
     if (status === undefined || conversation === null) return 0;
     if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
     const { allTopics, pending } = conversation;
@@ -233,7 +215,7 @@ export class GroupSession implements GroupAnswers {
       phase: this.phase,
       record: this.#record(),
       status: this.#status,
-      conversation: this.#conversation,
+      conversation: this.conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
       error: this.opener.refusal?.error ?? null,
       now: Date.now(),
@@ -243,13 +225,13 @@ export class GroupSession implements GroupAnswers {
 
   /** Counts the unread messages now, so that the next snapshot is right about them. */
   async recountUnread(): Promise<void> {
-    await this.#conversation?.recountUnread();
+    await this.conversation?.recountUnread();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
-    const conversation = isOpen ? this.#conversation : null;
+    const conversation = isOpen ? this.conversation : null;
     const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
     const { saved } = this.marks;
     return {
@@ -342,12 +324,12 @@ export class GroupSession implements GroupAnswers {
     return this.#options.store.group(this.ref);
   }
 
-  get #conversation(): Conversation | null {
+  get conversation(): Conversation | null {
     return this.opener.attempt?.conversation ?? null;
   }
 
   #openPeer(): PeerHandle | null {
-    return this.phase.kind === 'open' ? (this.opener.attempt?.peer ?? null) : null;
+    return this.phase.kind === 'open' ? this.peer : null;
   }
 
   /** The last status that the peer has reported, also after the group has ended. */
@@ -358,6 +340,8 @@ export class GroupSession implements GroupAnswers {
   #createReadMarkSync(): ReadMarkSync {
     const { notifier, emit } = this.#options;
     return new ReadMarkSync({
+      lastStatus: () => this.#status,
+      pollStatus: () => this.peer?.status(),
       readTo: () => this.#record()?.readTo ?? 0,
       send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
@@ -399,8 +383,14 @@ export class GroupSession implements GroupAnswers {
         this.#onStatus(peer.status());
         if (hasWaited) notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
       },
-      onFinal: (attempt, entries) => this.#onFinal(attempt, entries),
-      onEvent: (event) => this.#onEvent(event),
+      onFinal: (attempt, entries) => {
+        this.#events.onFinal(attempt.conversation, entries);
+        // The peer emits no event when it has caught up.
+        if (this.#isBehind && attempt.peer !== null)
+          this.#isBehind = isBehind(attempt.peer.status());
+      },
+      onEvent: (event) =>
+        event.kind === 'status' ? this.#onStatus(event.status) : this.#events.onEvent(event),
       onWarning: (payload) => emit({ kind: 'error-reported', payload }),
       onPhase: (payload) => {
         emit({ kind: 'phase-changed', payload });
@@ -421,134 +411,6 @@ export class GroupSession implements GroupAnswers {
       };
     };
     return new GroupOpener(this.ref, { store, log, earlyFor, openPeerHandle, presence }, listener);
-  }
-
-  #onFinal(attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {
-    const answering = this.#answeringDevices();
-    const answer = entries.findLast(
-      (one) =>
-        one.kind === 'message' && answering.has(one.author) && payloadOf(one.body).kind === 'text',
-    );
-    if (answer?.kind === 'message') {
-      this.readState.noteAnswer(answer);
-      this.readMarkSync.onAnswer();
-    }
-    attempt.conversation?.addFinal(entries);
-    this.#noteAuthors(entries);
-    const own = entries.findLast(({ author }) => author === this.#status?.key);
-    if (own !== undefined) this.#noteOrdered({ seq: own.seq });
-    // The peer emits no event when it has caught up.
-    if (this.#isBehind && attempt.peer !== null) this.#isBehind = isBehind(attempt.peer.status());
-  }
-
-  /**
-   * The user's other devices, whose texts imply that earlier messages were read. Empty in a group with topics: a text in
-   * one topic implies nothing about the others.
-   */
-  #answeringDevices(): ReadonlySet<PeerKey> {
-    const status = this.#status ?? this.opener.attempt?.peer?.status();
-    if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
-    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
-    return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
-  }
-
-  #isAnswer({ author, device = author, said }: PendingMessage): boolean {
-    const isOwn = this.#status !== null && author === selfOf(this.#status);
-    return (
-      isOwn &&
-      said.kind === 'text' &&
-      device !== this.#status?.key &&
-      this.#answeringDevices().has(device)
-    );
-  }
-
-  #onEvent(event: ContentEvent): void {
-    switch (event.kind) {
-      case 'accepted':
-      case 'provisional':
-        this.#onPending(event);
-        return;
-      case 'status':
-        this.#onStatus(event.status);
-        return;
-      case 'mail-deliveries':
-        this.#options.emit({ kind: 'deliveries-changed', payload: event.deliveries });
-        return;
-      case 'file': {
-        const { kind: _, ...state } = event;
-        this.#options.emit({ kind: 'file-changed', payload: state });
-        return;
-      }
-      case 'progress':
-        // Progress reaches the renderer through the polled status.
-        return;
-    }
-  }
-
-  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
-    const { author, id, n } = event.message;
-    if (n !== null) this.#noteAuthors([event.message]);
-    if (n !== null && this.#status !== null && author === selfOf(this.#status))
-      this.#noteOrdered({ ids: [id] });
-    const message = this.#conversation?.addPending(event.message) ?? null;
-    if (this.phase.kind !== 'open' || message === null) return;
-    if (this.#isAnswer(message)) this.readMarkSync.onAnswer();
-    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
-    this.#options.emit({ kind, payload: message });
-    if (event.kind === 'accepted' && message.said.kind === 'text') this.marks.onSent();
-    // Asking for the newest message would sort the whole backlog at each arrival.
-    const isNewest =
-      message.said.kind === 'text' && message.sentAt > (this.#record()?.activeAt ?? 0);
-    this.#onActivity(isNewest ? message : null);
-  }
-
-  /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
-  #noteOrdered(held: Parameters<PresenceTracker['noteHeld']>[1]): void {
-    // The last reported status may still name the previous leader.
-    const status = this.#openPeer()?.status();
-    if (status === undefined || status.leader === null || status.leader === status.id) return;
-    // A provisional leader may lack final entries.
-    if (held.seq !== undefined && !status.established) return;
-    const leader = holderOf(status, status.leader);
-    if (leader) this.presences.noteHeld(leader.key, held);
-  }
-
-  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
-  #noteAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
-    const authors = new Set(messages.map(({ author, device }) => device ?? author));
-    const others = (this.#status?.members ?? []).filter(({ key }) => key !== this.#status?.key);
-    this.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
-  }
-
-  #notify({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {
-    const summary = newestMessageOf(line, this.#status);
-    const record = this.#record();
-    if (summary === null || record === null) return;
-    this.marks.onReceived({ isMention });
-    this.#options.notifier.onMessage({
-      ...notificationFieldsOf(record),
-      message,
-      author: summary.author,
-      by: line.author,
-      text: summary.text,
-      isMention,
-      isMissed,
-      ...(isInOtherTopic && { isInOtherTopic }),
-      ...(this.readMarkSync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
-    });
-  }
-
-  #onListNotice(notice: ListNotice): void {
-    const record = this.#record();
-    if (record !== null) this.#options.notifier.onListNotice(notificationFieldsOf(record), notice);
-    this.#options.emit({ kind: 'list-turned', payload: notice });
-  }
-
-  #onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
-    // If an author's clock is ahead, the group must not stay at the top of the list.
-    const activeAt = Math.min(newest?.sentAt ?? 0, Date.now());
-    if (newest !== null) this.#options.store.updateGroupLater(this.ref, { activeAt });
-    this.#options.changed();
   }
 
   #onStatus(reported: PeerStatus): void {
@@ -574,7 +436,7 @@ export class GroupSession implements GroupAnswers {
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async runDiagnostics(): Promise<readonly Finding[]> {
-    return (await (await this.opener.attempt?.peer?.whenRunning())?.diagnose()) ?? [];
+    return (await (await this.peer?.whenRunning())?.diagnose()) ?? [];
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
@@ -609,7 +471,7 @@ export class GroupSession implements GroupAnswers {
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#record()?.readPending,
       answer: () => this.#record()?.answer,
-      isAnswer: (message) => this.#isAnswer(message),
+      isAnswer: (message) => this.readMarkSync.isAnswer(message),
       activeAt: this.#record()?.activeAt,
       joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
@@ -624,14 +486,14 @@ export class GroupSession implements GroupAnswers {
       onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.emit({ kind: 'rows-changed', payload: change });
-        this.#onActivity(this.#conversation?.newest ?? null);
+        this.#events.onActivity(this.conversation?.newest ?? null);
       },
       onCounted: () => {
-        this.readMarkSync.onCounted(() => this.#conversation?.unreadCount.count ?? 0);
+        this.readMarkSync.onCounted(() => this.conversation?.unreadCount.count ?? 0);
         changed();
       },
-      onUnread: (message) => this.#notify(message),
-      onListNotice: (notice) => this.#onListNotice(notice),
+      onUnread: (message) => this.#events.onUnread(message),
+      onListNotice: (notice) => this.#events.onListNotice(notice),
       topicReadState: () => this.#topicReadState(),
       isAdmin: (who) =>
         peer
@@ -642,15 +504,6 @@ export class GroupSession implements GroupAnswers {
       onCorrection: (correction) => notifier.onCorrection(this.ref, correction),
     });
   }
-}
-
-/** A group's fields in a notification. */
-function notificationFieldsOf(
-  record: GroupRecord,
-): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
-  const { ref, title } = record;
-  const announced = notificationLevelAt(record, Date.now());
-  return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
 }
 
 /** Members that are online but connected only to other peers. */

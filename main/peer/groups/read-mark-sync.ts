@@ -4,15 +4,21 @@
  */
 import {
   isCurrentMember,
-  type PeerStatus,
   type PeerId,
   type PeerKey,
+  type PeerStatus,
+  type PendingMessage,
   type Seq,
 } from '../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncOptions {
+  readonly lastStatus: () => PeerStatus | null;
+  /** For entries that become final before the first status event. */
+  readonly pollStatus: () => PeerStatus | undefined;
   readonly readTo: () => Seq;
   readonly send: (seq: Seq, to: PeerId) => void;
   /** Raises the read marks. False if none was lower. */
@@ -71,6 +77,38 @@ export class ReadMarkSync {
     this.#isSilencing = true;
     // Forwarded, because two phones are connected only through a computer.
     this.#send();
+  }
+
+  /**
+   * The user's other devices, whose texts imply that earlier messages were read. Empty in a group with topics: a text in
+   * one topic implies nothing about the others.
+   */
+  #answeringDevices(): ReadonlySet<PeerKey> {
+    const status = this.#options.lastStatus() ?? this.#options.pollStatus();
+    if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
+    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
+  }
+
+  /** Whether the user has written this pending text on another device. */
+  isAnswer({ author, device = author, said }: PendingMessage): boolean {
+    const status = this.#options.lastStatus();
+    const isOwn = status !== null && author === selfOf(status);
+    return (
+      isOwn &&
+      said.kind === 'text' &&
+      device !== status?.key &&
+      this.#answeringDevices().has(device)
+    );
+  }
+
+  /** The newest text that the user has written on another device. */
+  lastAnswerIn(entries: readonly Entry[]): Entry | undefined {
+    const devices = this.#answeringDevices();
+    return entries.findLast(
+      (one) =>
+        one.kind === 'message' && devices.has(one.author) && payloadOf(one.body).kind === 'text',
+    );
   }
 
   /** The user has written a text on another device. */

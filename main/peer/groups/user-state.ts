@@ -102,7 +102,7 @@ export class UserState implements GroupListener {
     if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
       this.#direct.loaded?.onMessages(ref);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#manager.get(ref)?.opener.attempt?.peer?.last;
+    const peer = this.#manager.get(ref)?.peer?.last;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;

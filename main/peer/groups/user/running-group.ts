@@ -20,7 +20,7 @@ export function runningOf(
   group: GroupSession | null,
   reported?: PeerStatus | null,
 ): Running | null {
-  const handle = group?.opener.attempt?.peer ?? null;
+  const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.withKnownDeparture(handle.status());
   return { group, id: group.phase.group, peer: handle.last, status };

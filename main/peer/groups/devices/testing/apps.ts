@@ -149,7 +149,7 @@ export class TestApp {
   }
 
   status(name: string): PeerStatus {
-    return must(this.group(name).opener.attempt?.peer, 'a peer').status();
+    return must(this.group(name).peer, 'a peer').status();
   }
 
   people(name: string): readonly string[] {

@@ -1,0 +1,162 @@
+/** Translates one group's message and file events into renderer events, notifications and evidence of members' activity. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
+import type { PeerEvent, PeerStatus, PendingMessage } from '../../../shared/model.ts';
+import { notificationLevelAt } from '../../../shared/mute.ts';
+import { holderOf, selfOf } from '../../../shared/persons.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Conversation, UnreadMessage } from './conversation.ts';
+import type { ReadMarkSync } from './read-mark-sync.ts';
+import { newestMessageOf } from './group-card.ts';
+import type { ContentEvent } from './group-opener.ts';
+import type { NotifiableMessage, Notifier } from './notifier.ts';
+import type { GroupMarks } from './overview/group-marks.ts';
+import type { PeerHandle } from './peer-handle.ts';
+import type { PresenceTracker } from './presence.ts';
+import type { ReadState } from './read-state.ts';
+import type { GroupRecord } from './settings-schema.ts';
+import type { SettingsStore } from './settings-store.ts';
+
+export interface EventTranslatorOptions {
+  readonly notifier: Pick<Notifier, 'onListNotice' | 'onMessage'>;
+  readonly store: SettingsStore;
+  /** Emits an event to the windows. */
+  readonly emit: (event: GroupEvent) => void;
+  /** The group's card may have changed. */
+  readonly changed: () => void;
+}
+
+/** The parts of `GroupSession` that the events affect. */
+interface SessionParts {
+  readonly ref: GroupRef;
+  readonly phase: GroupPhase;
+  readonly peer: PeerHandle | null;
+  readonly conversation: Conversation | null;
+  readonly lastStatus: PeerStatus | null;
+  readonly marks: GroupMarks;
+  readonly presences: PresenceTracker;
+  readonly readMarkSync: ReadMarkSync;
+  readonly readState: ReadState;
+}
+
+export class EventTranslator {
+  readonly #group: SessionParts;
+  readonly #options: EventTranslatorOptions;
+
+  constructor(group: SessionParts, options: EventTranslatorOptions) {
+    this.#group = group;
+    this.#options = options;
+  }
+
+  get #record(): GroupRecord | null {
+    return this.#options.store.group(this.#group.ref);
+  }
+
+  onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
+    const answer = this.#group.readMarkSync.lastAnswerIn(entries);
+    if (answer !== undefined) {
+      this.#group.readState.noteAnswer(answer);
+      this.#group.readMarkSync.onAnswer();
+    }
+    conversation?.addFinal(entries);
+    this.#noteAuthors(entries);
+    const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
+    if (own !== undefined) this.#noteOrdered({ seq: own.seq });
+  }
+
+  onEvent(event: Exclude<ContentEvent, { kind: 'status' }>): void {
+    switch (event.kind) {
+      case 'accepted':
+      case 'provisional':
+        this.#onPending(event);
+        return;
+      case 'mail-deliveries':
+        this.#options.emit({ kind: 'deliveries-changed', payload: event.deliveries });
+        return;
+      case 'file': {
+        const { kind: _, ...state } = event;
+        this.#options.emit({ kind: 'file-changed', payload: state });
+        return;
+      }
+      case 'progress':
+        // Progress reaches the renderer through the polled status.
+        return;
+    }
+  }
+
+  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
+    const { author, id, n } = event.message;
+    if (n !== null) this.#noteAuthors([event.message]);
+    const status = this.#group.lastStatus;
+    if (n !== null && status !== null && author === selfOf(status))
+      this.#noteOrdered({ ids: [id] });
+    const message = this.#group.conversation?.addPending(event.message) ?? null;
+    if (this.#group.phase.kind !== 'open' || message === null) return;
+    if (this.#group.readMarkSync.isAnswer(message)) this.#group.readMarkSync.onAnswer();
+    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
+    this.#options.emit({ kind, payload: message });
+    if (event.kind === 'accepted' && message.said.kind === 'text') this.#group.marks.onSent();
+    // Asking for the newest message would sort the whole backlog at each arrival.
+    const isNewest = message.said.kind === 'text' && message.sentAt > (this.#record?.activeAt ?? 0);
+    this.onActivity(isNewest ? message : null);
+  }
+
+  /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
+  #noteOrdered(held: Parameters<PresenceTracker['noteHeld']>[1]): void {
+    // The last reported status may still name the previous leader.
+    const status = this.#group.phase.kind === 'open' ? this.#group.peer?.status() : undefined;
+    if (status === undefined || status.leader === null || status.leader === status.id) return;
+    // A provisional leader may lack final entries.
+    if (held.seq !== undefined && !status.established) return;
+    const leader = holderOf(status, status.leader);
+    if (leader) this.#group.presences.noteHeld(leader.key, held);
+  }
+
+  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
+  #noteAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
+    const authors = new Set(messages.map(({ author, device }) => device ?? author));
+    const status = this.#group.lastStatus;
+    const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
+    this.#group.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
+  }
+
+  onUnread({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {
+    const summary = newestMessageOf(line, this.#group.lastStatus);
+    const record = this.#record;
+    if (summary === null || record === null) return;
+    this.#group.marks.onReceived({ isMention });
+    this.#options.notifier.onMessage({
+      ...notificationFieldsOf(record),
+      message,
+      author: summary.author,
+      by: line.author,
+      text: summary.text,
+      isMention,
+      isMissed,
+      ...(isInOtherTopic && { isInOtherTopic }),
+      ...(this.#group.readMarkSync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
+    });
+  }
+
+  onListNotice(notice: ListNotice): void {
+    const record = this.#record;
+    if (record !== null) this.#options.notifier.onListNotice(notificationFieldsOf(record), notice);
+    this.#options.emit({ kind: 'list-turned', payload: notice });
+  }
+
+  onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
+    // If an author's clock is ahead, the group must not stay at the top of the list.
+    const activeAt = Math.min(newest?.sentAt ?? 0, Date.now());
+    if (newest !== null) this.#options.store.updateGroupLater(this.#group.ref, { activeAt });
+    this.#options.changed();
+  }
+}
+
+/** A group's fields in a notification. */
+function notificationFieldsOf(
+  record: GroupRecord,
+): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
+  const { ref, title } = record;
+  const announced = notificationLevelAt(record, Date.now());
+  return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
+}
