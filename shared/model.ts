@@ -118,6 +118,7 @@ export interface PendingMessage {
   readonly sentAt: number;
   /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
   readonly signedAt?: number;
+  /** The payload. The key is fixed: the control socket sends it to other versions (main/cli/log-batch.ts). */
   readonly said: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;

@@ -105,7 +105,7 @@ export class CommitDispatcher {
   /** The consumers of every message, after the roster. `entry` is null unless the message is final. */
   #applyMessage(message: Message, entry: Entry | null, source: Source): void {
     const { deviceDeletions, directory, files, group, lists, notes, outbox, status } = this.#deps;
-    // The clock has given out the times of own records. Observing them would make it outrun the wall clock in a burst.
+    // Own timestamps came from the hybrid clock. Feeding them back would push it ahead of the wall clock in a burst.
     if (message.author !== group.self) outbox.observe(message);
     const hasInfoChanged = directory.apply(message, entry);
     lists.apply(message, entry);

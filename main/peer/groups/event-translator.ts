@@ -96,7 +96,7 @@ export class EventTranslator {
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
     this.#options.emit({ kind, payload: message });
     if (event.kind === 'accepted' && message.said.kind === 'text') this.#group.marks.onSent();
-    // Asking for the newest message would sort the whole backlog at each arrival.
+    // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
     const isNewest = message.said.kind === 'text' && message.sentAt > (this.#record?.activeAt ?? 0);
     this.onActivity(isNewest ? message : null);
   }

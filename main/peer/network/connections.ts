@@ -174,7 +174,7 @@ export interface ConnectionsOptions {
   readonly admit: (peer: ConnectedPeer) => Refusal | null;
   /** Whether a peer is in the newest voter set. Decides between two identities that claim one id. */
   readonly hasVote: (key: PeerKey) => boolean;
-  /** Whether a peer has never been a voter; reading from such peers is throttled. Called at each read. */
+  /** Whether a peer has never been a voter and is no learner; reading from such peers is throttled. Called at each read. */
   readonly isStranger: (key: PeerKey) => boolean;
   /** False if `member` reports that it can't reach `to`; then it is not asked to relay. */
   readonly mayReach: (member: PeerId, to: PeerId) => boolean;

@@ -13,7 +13,7 @@ export class SimReplica {
   readonly removed = new Set<PeerKey>();
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();
-  /** The device whose keys each such record publishes, or that it removes. */
+  /** For each mail key record and each removal, the device that it is about. */
   readonly #subjects: ReadonlyMap<MessageId, Member>;
 
   constructor(subjects: ReadonlyMap<MessageId, Member>) {

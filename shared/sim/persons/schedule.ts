@@ -71,7 +71,7 @@ class Schedule {
   readonly #pending: Written[] = [];
   /** The devices, and the observers by index, in the half without a quorum. */
   #cutOff = new Set<PeerKey | number>();
-  /** The keys that some record has tried to admit. They write whether or not it counts. */
+  /** The possible authors: the founder, and every key named in an admission, even an invalid one. */
   readonly #active = [FOUNDER];
   readonly #invites: Invite[] = [];
   readonly #texts: MessageId[] = [];

@@ -12,7 +12,7 @@ const post = (message: WorkerMessage): void => postMessage(message);
 function postWhenSaved({ tree }: MountedStorage): typeof post {
   let queue: Promise<unknown> = Promise.resolve();
   return (message) => {
-    // A connection's bytes wait for the log store where they must. A slow disk must not hold heartbeats up.
+    // WebRTC traffic skips the queue, so that a slow disk can't delay heartbeats. The core already persists before it acknowledges.
     if (message.kind === 'webrtc') return post(message);
     // A full quota must not silence the worker: the tree's `onUnsaved` reports it.
     queue = Promise.allSettled([queue, tree.saved()]).then(() => post(message));

@@ -71,6 +71,7 @@ interface RemovalRequest {
   readonly endsInvites?: boolean | undefined;
 }
 
+/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
 export class MembershipCommands implements MembershipAnswers {
   readonly #deps: MembershipCommandsDeps;
 
@@ -118,7 +119,7 @@ export class MembershipCommands implements MembershipAnswers {
     return { key, maker: group.personOf(maker), until, uses, used, isRevoked, link, ...ofDevice };
   }
 
-  /** Only the invite's maker and admins may revoke it. Resolves like {@link removeMember}. */
+  /** Only the invite's maker and admins may revoke it. */
   revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster?.invites.get(key);
@@ -139,10 +140,7 @@ export class MembershipCommands implements MembershipAnswers {
     return ok({ ...(await admission.makeCode(identity)), address: listening.address });
   }
 
-  /**
-   * For admins. `endsInvites` also revokes all open invites. Resolves once the record is durable, or with the refusal;
-   * the `accepted` event carries the `ref`.
-   */
+  /** For admins. `endsInvites` also revokes all open invites. */
   removeMember(
     { endsInvites = false, who: key }: RemovalRequest,
     ref?: unknown,
@@ -183,7 +181,7 @@ export class MembershipCommands implements MembershipAnswers {
     }
   }
 
-  /** Grants or revokes admin rights; for admins. Resolves like {@link removeMember}. */
+  /** Grants or revokes admin rights; for admins. */
   appoint(
     { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
     ref?: unknown,
@@ -198,7 +196,7 @@ export class MembershipCommands implements MembershipAnswers {
     return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }), ref);
   }
 
-  /** Forbids or allows learners; for admins. Resolves like {@link removeMember}. */
+  /** Forbids or allows learners; for admins. */
   allowBrowsers(policy: BrowserPolicy, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return badCommandAsync('only admins can forbid or allow browsers');

@@ -97,6 +97,7 @@ interface Named {
   readonly name: string;
 }
 
+/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
 export class MessageCommands implements MessageAnswers {
   readonly #deps: MessageCommandsDeps;
 
@@ -104,9 +105,7 @@ export class MessageCommands implements MessageAnswers {
     this.#deps = deps;
   }
 
-  /**
-   * Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names.
-   */
+  /** Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names. */
   send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
     const record = this.#inTopic(this.#encodeText(text, re), topic);
     if (record.ok) this.#deps.outbox.enqueue(record.value, { ref, settle: null });
@@ -118,7 +117,7 @@ export class MessageCommands implements MessageAnswers {
     return this.#send(this.#inTopic(this.#encodeText(text, re), topic));
   }
 
-  /** Sends a list; the text is its question. Resolves like {@link sendMessage}. */
+  /** Sends a list; the text is its question. */
   sendList(
     { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
     ref?: unknown,
@@ -145,10 +144,7 @@ export class MessageCommands implements MessageAnswers {
       : Promise.resolve(record);
   }
 
-  /**
-   * Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. Resolves
-   * like {@link sendMessage}.
-   */
+  /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
     const record = this.#inTopic(this.#withFile(file, caption), caption.topic);
     if (!record.ok) await this.#deps.files.dropUnsent(file.digest);
@@ -172,14 +168,14 @@ export class MessageCommands implements MessageAnswers {
     return withinSizeLimit(FILE, content, 'a file');
   }
 
-  /** Sends a text from another group, without mentions. Resolves like {@link sendMessage}. */
+  /** Sends a text from another group, without mentions. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
     const record = this.#nonEmptyText(text);
     return record.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(record);
   }
 
   /**
-   * Edits one of the user's messages. Resolves like {@link deleteMessage}. A deleted message is refused, since no
+   * Edits one of the user's messages. A deleted message is refused, since no
    * deletion would ever erase the new text.
    */
   async editMessage(
@@ -203,7 +199,7 @@ export class MessageCommands implements MessageAnswers {
   }
 
   /**
-   * Attaches a link preview to one of the user's messages. Resolves like {@link deleteMessage}. Refused without a
+   * Attaches a link preview to one of the user's messages. Refused without a
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
@@ -219,7 +215,7 @@ export class MessageCommands implements MessageAnswers {
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
-  /** Adds or removes a reaction. Resolves like {@link deleteMessage}. */
+  /** Adds or removes a reaction. */
   react(reaction: Reaction, ref?: unknown): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
@@ -229,7 +225,7 @@ export class MessageCommands implements MessageAnswers {
 
   /**
    * Deletes one of the user's messages with its edits, previews and added options. Once that is final, they are erased
-   * from every member's disk. Resolves like {@link sendMessage}; the `accepted` event carries the `ref`.
+   * from every member's disk.
    */
   deleteMessage(
     { message: id }: { readonly message: MessageId },
@@ -238,24 +234,20 @@ export class MessageCommands implements MessageAnswers {
     return this.#deps.additions.deleteWithAdditions(id, ref);
   }
 
-  /**
-   * Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it.
-   * Resolves like {@link deleteMessage}.
-   */
+  /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return badCommandAsync('only admins can hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 
-  /** Resolves like {@link deleteMessage}. */
   nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommandAsync(problem);
     return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), ref);
   }
 
-  /** Renames the user, in the group and for later starts. Resolves like {@link deleteMessage}. */
+  /** Renames the user, in the group and for later starts. */
   nameSelf({ name }: Named, ref?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommandAsync(problem);

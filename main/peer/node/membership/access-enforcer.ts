@@ -56,7 +56,7 @@ export class AccessEnforcer {
    */
   applyRemovals(messages: readonly Message[]): void {
     const { roster } = this.#deps.group;
-    // Entries that are no records never begin with the type byte of a removal.
+    // `messages` may include `voters` and `leader` entries. Their first byte is never a removal's record type.
     let isChanged = false;
     for (const message of messages) {
       if (roster?.wouldRemove(message) === true)

@@ -122,7 +122,7 @@ export class GroupState {
   readonly wasNeverVoter = (key: PeerKey): boolean =>
     (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
 
-  /** Whether `key` is a newcomer and no learner. Such peers share their limits. */
+  /** Whether `key` was never a voter and is no learner. Such peers share their limits. */
   readonly isStranger = (key: PeerKey): boolean =>
     this.wasNeverVoter(key) && !this.learners.isFinal(key);
 
