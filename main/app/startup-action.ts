@@ -14,7 +14,7 @@ import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';
-import type { Prefill } from '../peer/groups/onboarding-defaults.ts';
+import type { Prefill } from '../peer/groups/opening/onboarding-defaults.ts';
 
 /** Form values from the command line. */
 export function prefillFrom(line: CommandLine): Prefill {

@@ -8,7 +8,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
 import type { ReadMarkSync } from './read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
-import type { ContentEvent } from './group-opener.ts';
+import type { ContentEvent } from './opening/group-opener.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import type { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle } from './peer-handle.ts';

@@ -16,7 +16,7 @@ import { isAdmittedMember, type MemberEntry, type PeerStatus } from '../../../sh
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
-import { inviteGroupId, inviteGroupName } from './opening.ts';
+import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import type { GroupRecord } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */

@@ -9,7 +9,12 @@ import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionOptions } from './group-session.ts';
-import { inviteGroupId, type OpenParams, reopenParams, resumeJoinParams } from './opening.ts';
+import {
+  inviteGroupId,
+  type OpenParams,
+  reopenParams,
+  resumeJoinParams,
+} from './opening/opening.ts';
 import { compareInList } from './overview/group-marks.ts';
 import type { GroupRecord, JoinRecord } from './settings-schema.ts';
 import type { UnreplicatedCounts } from './unreplicated.ts';

@@ -38,10 +38,14 @@ import {
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
-import { GroupOpener, type GroupOpenerListener, type OpeningAttempt } from './group-opener.ts';
+import {
+  GroupOpener,
+  type GroupOpenerListener,
+  type OpeningAttempt,
+} from './opening/group-opener.ts';
 import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
 import type { Notifier } from './notifier.ts';
-import { inviteGroupId, inviteGroupName } from './opening.ts';
+import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
@@ -50,7 +54,7 @@ import type { GroupRecord } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
-import { ALL_INTERFACES } from './onboarding-defaults.ts';
+import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-throttle.ts';
 
 export interface GroupSessionOptions extends EventTranslatorOptions {

@@ -10,7 +10,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { LeaveMode, Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../node/runtime/tracer.ts';
 import { disconnectedStatus } from '../node/runtime/status.ts';
-import { endsGroup } from './form-errors.ts';
+import { endsGroup } from './opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer, milliseconds. */

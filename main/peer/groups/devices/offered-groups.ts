@@ -4,7 +4,7 @@ import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { inviteGroupId, joinParams } from '../opening.ts';
+import { inviteGroupId, joinParams } from '../opening/opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';

@@ -7,7 +7,7 @@ import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import { inviteGroupId } from '../opening.ts';
+import { inviteGroupId } from '../opening/opening.ts';
 import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';

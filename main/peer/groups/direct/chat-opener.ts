@@ -10,7 +10,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { joinParams, startParams } from '../opening.ts';
+import { joinParams, startParams } from '../opening/opening.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';

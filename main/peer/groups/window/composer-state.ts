@@ -18,7 +18,7 @@ import { Drafts } from '../drafts/drafts.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import { inviteGroupId } from '../opening.ts';
+import { inviteGroupId } from '../opening/opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 export interface ComposerStateOptions {

@@ -31,7 +31,7 @@ import type { AppDiscovery } from '../discovery.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { GroupListener, GroupManager } from '../group-manager.ts';
-import type { JoinRoute } from '../join-route.ts';
+import type { JoinRoute } from '../opening/join-route.ts';
 import type { GroupSession } from '../group-session.ts';
 import {
   inviteGroupId,
@@ -41,7 +41,7 @@ import {
   joinParams,
   type OpenParams,
   startParams,
-} from '../opening.ts';
+} from '../opening/opening.ts';
 import { MessageListings } from '../overview/message-listings.ts';
 import type { JoinRecord } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -49,7 +49,7 @@ import type { UserState } from '../user-state.ts';
 import { ComposerState } from './composer-state.ts';
 import { warningText } from '../error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
-import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../onboarding-defaults.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
 import { StatusPoller } from './status-poller.ts';
 
 export interface WindowSessionOptions {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../../shared/assert.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
-import { inviteSummary } from '../../groups/opening.ts';
+import { inviteSummary } from '../../groups/opening/opening.ts';
 import {
   finalAt,
   joinPeer,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { t } from '../../../shared/i18n/texts.ts';
-import { type FatalCode, type PeerError, requiresRejoin } from '../../../shared/model.ts';
-import { parseInvite } from '../keys/invite.ts';
-import { nameError } from '../node/peer-options.ts';
-import { refusalText } from './error-text.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { type FatalCode, type PeerError, requiresRejoin } from '../../../../shared/model.ts';
+import { parseInvite } from '../../keys/invite.ts';
+import { nameError } from '../../node/peer-options.ts';
+import { refusalText } from '../error-text.ts';
 import { endsGroup, type FormContext, formErrorFor } from './form-errors.ts';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };

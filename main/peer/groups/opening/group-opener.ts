@@ -4,7 +4,7 @@
  * are dropped.
  */
 import { network } from '#platform/network';
-import { t } from '../../../shared/i18n/texts.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
 import {
   type FormError,
   type GroupPhase,
@@ -12,22 +12,22 @@ import {
   type Identity,
   type JoiningPhase,
   leadsToWrongHost,
-} from '../../../shared/ipc/contract.ts';
-import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
-import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Logger } from '../logger.ts';
-import { hasDhtAddress } from '../addresses.ts';
-import type { EarlyStore } from '../node/commands/greetings.ts';
-import { forkDecisionOf, type ForkRequest } from '../node/membership/fork.ts';
-import { randomJoinerId } from '../node/membership/ids.ts';
-import type { LeaveMode, openPeer } from '../assembly/peer.ts';
-import { withTimeout } from '../with-timeout.ts';
-import type { Conversation } from './conversation.ts';
-import { ownMemberOf } from './group-card.ts';
-import { removeFolder } from './group-folders.ts';
+} from '../../../../shared/ipc/contract.ts';
+import { hasUsableRelay } from '../../../../shared/mailbox/reach.ts';
+import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
+import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../../shared/model.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import type { Logger } from '../../logger.ts';
+import { hasDhtAddress } from '../../addresses.ts';
+import type { EarlyStore } from '../../node/commands/greetings.ts';
+import { forkDecisionOf, type ForkRequest } from '../../node/membership/fork.ts';
+import { randomJoinerId } from '../../node/membership/ids.ts';
+import type { LeaveMode, openPeer } from '../../assembly/peer.ts';
+import { withTimeout } from '../../with-timeout.ts';
+import type { Conversation } from '../conversation.ts';
+import { ownMemberOf } from '../group-card.ts';
+import { removeFolder } from '../group-folders.ts';
 import {
   inviteHasRelays,
   inviteSeeds,
@@ -37,11 +37,11 @@ import {
   type ReopenOverrides,
   reopenParams,
 } from './opening.ts';
-import type { PeerHandle, PeerOpener } from './peer-handle.ts';
-import type { GroupRecord } from './settings-schema.ts';
-import type { SettingsStore } from './settings-store.ts';
-import type { UserCommands } from './user-commands.ts';
-import { mostPromisingOf, warningText } from './error-text.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { GroupRecord } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { UserCommands } from '../user-commands.ts';
+import { mostPromisingOf, warningText } from '../error-text.ts';
 import { formErrorFor } from './form-errors.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 

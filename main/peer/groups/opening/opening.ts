@@ -7,15 +7,15 @@ import type {
   JoiningPhase,
   NewIdentity,
   StartForm,
-} from '../../../shared/ipc/contract.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import { hasDeviceInvite } from '../../../shared/invites/link.ts';
-import { hasDhtAddress } from '../addresses.ts';
-import { parseDeviceLink, parseInvite, type Invitation } from '../keys/invite.ts';
-import type { ForkRequest } from '../node/membership/fork.ts';
-import { hexOf } from '../bytes.ts';
-import type { GroupRecord, JoinRecord } from './settings-schema.ts';
-import { FOUNDER_ID, randomJoinerId } from '../node/membership/ids.ts';
+} from '../../../../shared/ipc/contract.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
+import { hasDhtAddress } from '../../addresses.ts';
+import { parseDeviceLink, parseInvite, type Invitation } from '../../keys/invite.ts';
+import type { ForkRequest } from '../../node/membership/fork.ts';
+import { hexOf } from '../../bytes.ts';
+import type { GroupRecord, JoinRecord } from '../settings-schema.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
 import type { JoinRoute } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 

@@ -2,10 +2,10 @@
  * Maps a peer's startup error to the form field that can fix it, with a text that says how. Errors that no field can
  * fix end the group locally until the user resolves them outside the app. Pure.
  */
-import { t } from '../../../shared/i18n/texts.ts';
-import type { FormError, FormField, Identity } from '../../../shared/ipc/contract.ts';
-import type { FatalCode, PeerError, WarningCode } from '../../../shared/model.ts';
-import { fatalErrorText, reasonText, versionErrorText } from './error-text.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
+import type { FatalCode, PeerError, WarningCode } from '../../../../shared/model.ts';
+import { fatalErrorText, reasonText, versionErrorText } from '../error-text.ts';
 
 /** The form input that the error text depends on. */
 export interface FormContext {
