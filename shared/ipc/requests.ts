@@ -79,7 +79,7 @@ interface Request<Args, Answer> {
   readonly fallback: (why: string) => Answer;
 }
 
-function request<Fields extends v.ObjectEntries, Answer>(
+function ask<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
   fallback: (why: string) => Answer,
 ): Request<v.InferOutput<v.StrictObjectSchema<Fields, undefined>>, Answer> {
@@ -90,7 +90,7 @@ function inGroup<Fields extends v.ObjectEntries, Answer>(
   fields: Fields,
   fallback: (why: string) => Answer,
 ) {
-  return { ...request({ group, ...fields }, fallback), isInGroup: true };
+  return { ...ask({ group, ...fields }, fallback), isInGroup: true };
 }
 
 // An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
@@ -161,7 +161,7 @@ export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. Without one it accepts their invitation, or begins one. */
   writeTo: inGroup({ who: key }, outcome<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
-  answerInvitation: request(
+  answerInvitation: ask(
     { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
     outcome<null>,
   ),
@@ -173,23 +173,20 @@ const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 /** The recovery file; handled by main/peer/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Brings `AppView.recovery` up to date. */
-  checkRecovery: request({}, done),
-  makeRecoveryFile: request({}, outcome<NewRecoveryFile>),
+  checkRecovery: ask({}, done),
+  makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
-  keepRecoveryFile: request({ isKept: v.boolean() }, done),
+  keepRecoveryFile: ask({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
-  endRecoveryFiles: request({ keepsOwn: v.boolean() }, done),
-  dismissRecoveryNote: request({ note: v.picklist(['offer', 'refused']) }, done),
+  endRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
+  dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
-  readRecoveryFile: request(
+  readRecoveryFile: ask(
     { file: recoveryFile, words: v.nullable(line) },
     outcome<RecoveryPreview | null>,
   ),
   /** Joins the file's groups in the background. With `retires` it retires the user's other devices there. */
-  restoreFromFile: request(
-    { file: recoveryFile, words: line, retires: v.boolean() },
-    outcome<null>,
-  ),
+  restoreFromFile: ask({ file: recoveryFile, words: line, retires: v.boolean() }, outcome<null>),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
   adoptCopy: inGroup({}, outcome<null>),
 };
@@ -197,30 +194,30 @@ export const RECOVERY_REQUESTS = {
 /** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  offerDeviceLink: request({ route: v.picklist(LINK_ROUTES) }, done),
+  offerDeviceLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
   /** Confirms the device that shows this number, which then gets the user's groups. */
-  confirmDevice: request({ number: line }, done),
+  confirmDevice: ask({ number: line }, done),
   /** Asks the user whether a link is from a device of their own. Contacts nobody. */
-  openDeviceLink: request({ link }, formOutcome<null>),
+  openDeviceLink: ask({ link }, formOutcome<null>),
   /** Accepts the link that `openDeviceLink` has shown, and names this device. */
-  acceptDeviceLink: request({ name: line }, done),
+  acceptDeviceLink: ask({ name: line }, done),
   /** Cancels or dismisses the link that is under way, on either device. */
-  endDeviceLink: request({}, done),
+  endDeviceLink: ask({}, done),
   /** Gives the user's other devices the groups that this one had before it was linked. */
-  shareGroups: request({}, done),
-  nameDevice: request({ name: line }, done),
+  shareGroups: ask({}, done),
+  nameDevice: ask({ name: line }, done),
   /** Retires other devices of the user in all groups. */
-  retireDevices: request({ ids: listOf(line, 256) }, outcome<null>),
+  retireDevices: ask({ ids: listOf(line, 256) }, outcome<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
-  retireThisDevice: request({ isOn: v.boolean() }, done),
+  retireSelf: ask({ isOn: v.boolean() }, done),
 };
 
 /** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
-  getSavedMessages: request({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
+  getSavedMessages: ask({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
-  searchAllGroups: request(
+  searchAllGroups: ask(
     { typed: line, limit: integer(1, GROUP_HITS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
@@ -422,32 +419,32 @@ export const COMPOSER_REQUESTS = {
 
 /** Navigation, starting and joining; handled by main/peer/groups/window/window-session.ts. */
 export const WINDOW_REQUESTS = {
-  getApp: request({}, orThrow<AppView>),
+  getApp: ask({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
-  selectGroup: request({ group: v.nullable(group) }, done),
+  selectGroup: ask({ group: v.nullable(group) }, done),
   /** Null for a group that this app is no longer in. */
   getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
   /** Forwards a message with its file to another group. */
-  forwardFile: request({ from: group, message, to: group, text }, outcome<MessageId>),
-  startGroup: request({ ...identity, groupName: line }, formOutcome<null>),
-  joinGroup: request({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
+  forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
+  startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
+  joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
   joinAgain: inGroup({}, done),
   /** Leaves permanently, and deletes the group's local data and keys. */
   leaveGroup: inGroup({}, done),
-  readInvite: request({ link }, formOutcome<InvitePreview>),
+  readInvite: ask({ link }, formOutcome<InvitePreview>),
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   showNearby: inGroup({ isOn: v.boolean() }, done),
   /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
-  askNearby: request({ id: v.nullable(line), name: line }, done),
+  askNearby: ask({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
-  searchNearby: request({}, done),
+  searchNearby: ask({}, done),
   /** Clears `AppView.damage`. */
-  dismissDamage: request({}, done),
+  dismissDamage: ask({}, done),
   /** Accepts or rejects a join request. */
-  answerJoinRequest: request({ asker: place, isWelcome: v.boolean() }, done),
+  answerJoinRequest: ask({ asker: place, isWelcome: v.boolean() }, done),
 };
 
 /**
@@ -462,7 +459,7 @@ export const SYSTEM_REQUESTS = {
   /** Saves a message's file through a save dialog. Returns the path; null if the user cancels. */
   saveFile: inGroup({ message }, outcome<string | null>),
   /** Saves a new recovery file through a save dialog. False if the user cancels. */
-  saveRecoveryFile: request(
+  saveRecoveryFile: ask(
     { text: v.pipe(v.string(), v.maxLength(RECOVERY_FILE_BYTES_MAX)) },
     outcome<boolean>,
   ),
@@ -483,9 +480,9 @@ export const SYSTEM_REQUESTS = {
   ),
   dropDraftFile: inGroup({ key: place }, done),
   /** The draft attachments of all groups, oldest first. */
-  getDraftFiles: request({}, orNone<StoredDraftFile>),
+  getDraftFiles: ask({}, orNone<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */
-  copyPicture: request(
+  copyPicture: ask(
     {
       width: integer(1, PIXELS_MAX),
       height: integer(1, PIXELS_MAX),
@@ -494,35 +491,32 @@ export const SYSTEM_REQUESTS = {
     (): boolean => false,
   ),
   /** Shows the file that was saved last, in its folder. */
-  showExported: request({}, done),
-  saveSettings: request(settings.entries, done),
+  showExported: ask({}, done),
+  saveSettings: ask(settings.entries, done),
   /** Installs the available update, or opens its release page. */
-  installUpdate: request({}, done),
+  installUpdate: ask({}, done),
   /** The disk usage of all groups' files. */
-  getDiskUsage: request({}, orNull<FileUsage>),
+  getDiskUsage: ask({}, orNull<FileUsage>),
   /** Starts serving the page with which phones join this group. Returns its URL. */
   servePage: inGroup({}, outcome<string>),
   /** Whether the desktop has a tray. */
-  hasTray: request({}, orNull<boolean>),
+  hasTray: ask({}, orNull<boolean>),
   /** True once the text is on the clipboard. */
-  copyText: request(
-    { text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) },
-    (): boolean => false,
-  ),
+  copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
   /** Opens the inspector for an open group. */
   watchProtocol: inGroup({ message: v.nullable(message) }, done),
   /** Opens the lab: a window with a few real peers to experiment on. */
-  openLab: request({}, done),
+  openLab: ask({}, done),
   /**
    * Opens an http(s) or mailto link in the system's browser after the main process has checked it. An invite link is
    * handled in the app: it selects its group or prefills the start screen.
    */
-  openLink: request({ url: link }, done),
+  openLink: ask({ url: link }, done),
   /**
    * Fetches a link preview, once per click and only if the setting is on. Null if the page has no preview data or must
    * not be fetched.
    */
-  getLinkPreview: request({ url: link }, orNull<LinkPreviewData>),
+  getLinkPreview: ask({ url: link }, orNull<LinkPreviewData>),
 };
 
 export const REQUESTS = {

@@ -4,14 +4,14 @@
  * lines needs few signatures.
  */
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
-import { SIBLING_HASH_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
+import { NODE_BYTES, MERKLE_DEPTH_MAX, type MerkleProof } from './record.ts';
 
 /** The most records under one signature. */
 export const SIGNED_BATCH_MAX = 2 ** MERKLE_DEPTH_MAX;
 
 /** Reused buffers for one tree level and for one pair of siblings: allocating per hash would cost too much. */
-const level = new Uint8Array(SIGNED_BATCH_MAX * SIBLING_HASH_BYTES);
-const pair = new Uint8Array(2 * SIBLING_HASH_BYTES);
+const level = new Uint8Array(SIGNED_BATCH_MAX * NODE_BYTES);
+const pair = new Uint8Array(2 * NODE_BYTES);
 /** Reused buffer for the hash of a pair. */
 const node = new Uint8Array(32);
 
@@ -23,28 +23,28 @@ export function buildMerkleTree(
   sha256: Sha256,
   digests: readonly Uint8Array[],
 ): { readonly root: Uint8Array; readonly paths: readonly Uint8Array[] } {
-  const pathBytes = Math.ceil(Math.log2(digests.length)) * SIBLING_HASH_BYTES;
+  const pathBytes = Math.ceil(Math.log2(digests.length)) * NODE_BYTES;
   const paths = new Uint8Array(digests.length * pathBytes);
-  for (const [leafIndex, digest] of digests.entries()) copyStep(digest, 0, level, leafIndex);
+  for (const [leafIndex, digest] of digests.entries()) copyNode(digest, 0, level, leafIndex);
   let root = digests[0] as Uint8Array;
   let count = digests.length;
   for (let height = 0; count > 1; height++) {
     // A missing sibling is all zeros.
-    level.fill(0, count * SIBLING_HASH_BYTES, (count + 1) * SIBLING_HASH_BYTES);
+    level.fill(0, count * NODE_BYTES, (count + 1) * NODE_BYTES);
     for (let leafIndex = 0; leafIndex < digests.length; leafIndex++) {
-      copyStep(
+      copyNode(
         level,
         (leafIndex >> height) ^ 1,
         paths,
-        (leafIndex * pathBytes) / SIBLING_HASH_BYTES + height,
+        (leafIndex * pathBytes) / NODE_BYTES + height,
       );
     }
     count = Math.ceil(count / 2);
     for (let leafIndex = 0; leafIndex < count; leafIndex++) {
-      copyStep(level, 2 * leafIndex, pair, 0);
-      copyStep(level, 2 * leafIndex + 1, pair, 1);
+      copyNode(level, 2 * leafIndex, pair, 0);
+      copyNode(level, 2 * leafIndex + 1, pair, 1);
       root = sha256(pair, node);
-      copyStep(root, 0, level, leafIndex);
+      copyNode(root, 0, level, leafIndex);
     }
   }
   return {
@@ -60,18 +60,18 @@ export function merkleRootOf(
   { path, leafIndex }: MerkleProof,
 ): Uint8Array {
   let node = digest;
-  for (let height = 0; height < path.length / SIBLING_HASH_BYTES; height++) {
+  for (let height = 0; height < path.length / NODE_BYTES; height++) {
     const side = (leafIndex >> height) & 1;
-    copyStep(node, 0, pair, side);
-    copyStep(path, height, pair, side ^ 1);
+    copyNode(node, 0, pair, side);
+    copyNode(path, height, pair, side ^ 1);
     node = sha256(pair);
   }
   return node;
 }
 
-/** Copies one tree node. Offsets are in units of `SIBLING_HASH_BYTES`. */
-function copyStep(from: Uint8Array, at: number, to: Uint8Array, toAt: number): void {
-  for (let i = 0; i < SIBLING_HASH_BYTES; i++) {
-    to[toAt * SIBLING_HASH_BYTES + i] = from[at * SIBLING_HASH_BYTES + i] as number;
+/** Copies one tree node. Offsets are in units of `NODE_BYTES`. */
+function copyNode(from: Uint8Array, at: number, to: Uint8Array, toAt: number): void {
+  for (let i = 0; i < NODE_BYTES; i++) {
+    to[toAt * NODE_BYTES + i] = from[at * NODE_BYTES + i] as number;
   }
 }

@@ -127,17 +127,16 @@ const DIGEST_BYTES = 32;
 export const SALT_BYTES = 16;
 export const SIGNATURE_BYTES = 64;
 /** Length of each sibling hash in a Merkle path. */
-export const SIBLING_HASH_BYTES = 16;
+export const NODE_BYTES = 16;
 /**
  * Maximum Merkle tree depth: 2^5 records share one signature of 40 µs. Another level would save less than its 16 bytes
  * cost on every connection and disk.
  */
 export const MERKLE_DEPTH_MAX = 5;
 /** Length of the header before the Merkle path. */
-const HEADER_BYTES = 4 + SIGNATURE_BYTES;
+export const HEADER_BYTES = 4 + SIGNATURE_BYTES;
 /** What a record adds to its content at most. */
-export const RECORD_OVERHEAD_MAX =
-  HEADER_BYTES + MERKLE_DEPTH_MAX * SIBLING_HASH_BYTES + SALT_BYTES;
+export const RECORD_OVERHEAD_MAX = HEADER_BYTES + MERKLE_DEPTH_MAX * NODE_BYTES + SALT_BYTES;
 
 const NOTHING = new Uint8Array(0);
 
@@ -146,7 +145,7 @@ const writer = new ByteWriter();
 /** Reused buffers for {@link chainedPart}, one per path length. */
 const chainedByDepth = Array.from(
   { length: MERKLE_DEPTH_MAX + 1 },
-  (_, depth) => new Uint8Array(HEADER_BYTES + depth * SIBLING_HASH_BYTES + DIGEST_BYTES),
+  (_, depth) => new Uint8Array(HEADER_BYTES + depth * NODE_BYTES + DIGEST_BYTES),
 );
 
 /** Returns uninitialised memory. For many records, slices of a larger block cost a tenth of separate allocations. */
@@ -184,7 +183,7 @@ export interface RecordContext {
 export interface MerkleProof {
   /** The record's leaf index. */
   readonly leafIndex: number;
-  /** The sibling hashes from the leaf to the root, {@link SIBLING_HASH_BYTES} each. */
+  /** The sibling hashes from the leaf to the root, {@link NODE_BYTES} each. */
   readonly path: Uint8Array;
   readonly signature: Uint8Array;
 }
@@ -202,7 +201,7 @@ export function encodeRecord(
   const saltAt = HEADER_BYTES + path.length;
   const bytes = allocate(saltAt + SALT_BYTES + content.length);
   bytes[0] = type;
-  bytes[1] = path.length / SIBLING_HASH_BYTES;
+  bytes[1] = path.length / NODE_BYTES;
   bytes[2] = leafIndex >>> 8;
   bytes[3] = leafIndex;
   bytes.set(signature, 4);
@@ -232,7 +231,7 @@ export function decodeRecord(bytes: Uint8Array): DecodedRecord | null {
 /** The offset of the salt, or of the digest in an erased record; null if malformed. */
 function saltAt(bytes: Uint8Array): number | null {
   const depth = bytes[1] ?? 0;
-  const at = HEADER_BYTES + depth * SIBLING_HASH_BYTES;
+  const at = HEADER_BYTES + depth * NODE_BYTES;
   if (depth > MERKLE_DEPTH_MAX || (bytes[0] ?? 0) >= (ERASED | DELETION)) return null;
   return bytes.length - at >= (isErased(bytes) ? DIGEST_BYTES : SALT_BYTES) ? at : null;
 }

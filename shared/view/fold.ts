@@ -95,12 +95,12 @@ export const NOTHING_DECIDED: Decisions = {
   stayed: new Set(),
 };
 
-/** Folds the entries that follow `before.seq`. `decisions` must cover all of them. */
+/** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
 export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
   isSigned: IsSigned,
-  decisions = NOTHING_DECIDED,
+  decided = NOTHING_DECIDED,
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
@@ -110,27 +110,22 @@ export function foldEntries(
     filings: { ...before.filings },
   };
   for (const entry of entries) {
-    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decisions);
+    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
     state = step.state;
     if (step.change !== null) changes.push(step.change);
   }
   return { state, changes };
 }
 
-function foldEntry(
-  state: BatchState,
-  entry: Entry,
-  isSigned: IsSigned,
-  decisions: Decisions,
-): Step {
+function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided: Decisions): Step {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, isSigned, decisions);
+      return foldMessage(state, entry, isSigned, decided);
     case 'voters': {
-      const step = foldVoters(state, entry, decisions);
-      const isFork = decisions.forks.some(({ from }) => from === entry.seq);
+      const step = foldVoters(state, entry, decided);
+      const isFork = decided.forks.some(({ from }) => from === entry.seq);
       return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, decisions), { kind: 'went-on' })
+        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'went-on' })
         : step;
     }
     case 'leader':
@@ -147,8 +142,8 @@ function isMemberAt(members: Decisions['members'], { author, seq }: Entry): bool
 }
 
 /** The entry with a person as its author, in place of a device. */
-function withPersonAsAuthor(entry: Entry, decisions: Decisions): Entry {
-  const author = personAt(decisions, entry.author, entry.seq);
+function withPersonAsAuthor(entry: Entry, decided: Decisions): Entry {
+  const author = personAt(decided, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
 
@@ -156,16 +151,16 @@ function foldMessage(
   state: BatchState,
   signed: Entry,
   isSigned: IsSigned,
-  decisions: Decisions,
+  decided: Decisions,
 ): Step {
-  const { byAdmins, members, stayed } = decisions;
-  const entry = withPersonAsAuthor(signed, decisions);
+  const { byAdmins, members, stayed } = decided;
+  const entry = withPersonAsAuthor(signed, decided);
   const filing = filingIn(entry.body);
   const topic = topicOf(state.filings, signed, filing);
   if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be a thief's, so its signature proves nothing any more.
-  const isRetired = isRetiredAt(decisions, signed.author, signed.seq);
+  const isRetired = isRetiredAt(decided, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? NEVER : isSigned);
   switch (payload.kind) {
     case 'text':
@@ -198,7 +193,7 @@ function foldMessage(
       return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, payload, decisions);
+      return foldExclusion(state, entry, payload, decided);
     case 'admission': {
       const { who } = payload;
       const isEffective = members.get(who)?.[0] === entry.seq;
@@ -228,13 +223,13 @@ function foldExclusion(
   state: BatchState,
   entry: Entry,
   payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
-  decisions: Decisions,
+  decided: Decisions,
 ): Step {
-  const who = personAt(decisions, payload.who, entry.seq);
+  const who = personAt(decided, payload.who, entry.seq);
   const isShown =
     payload.kind === 'removal'
-      ? decisions.removals.includes(entry.id)
-      : decisions.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
+      ? decided.removals.includes(entry.id)
+      : decided.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
   return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
 }
 
@@ -303,8 +298,8 @@ function foldName(
     : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): Step {
-  const entry = withPersonAsAuthor(signed, decisions);
+function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step {
+  const entry = withPersonAsAuthor(signed, decided);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -326,7 +321,7 @@ function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): St
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
   const unannounced = joined.filter(
-    (key) => personAt(decisions, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
+    (key) => personAt(decided, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
   if (unannounced.length === 0) return { state: { ...state, end }, change: null };
   return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });

@@ -63,7 +63,7 @@ import {
   recordId,
   REDUCED_PICTURE,
   REFERRING_TEXT,
-  SIBLING_HASH_BYTES,
+  NODE_BYTES,
   MERKLE_DEPTH_MAX,
   TEXT,
   TOPIC,
@@ -101,7 +101,7 @@ const bare = { address: 'https://a.example', title: 'A', site: '', picture: NOTH
 
 /** A record with a path of this many steps. */
 function record(type: number, content: Uint8Array, steps = 0): Uint8Array {
-  const path = new Uint8Array(steps * SIBLING_HASH_BYTES).fill(3);
+  const path = new Uint8Array(steps * NODE_BYTES).fill(3);
   const proof = { leafIndex: 0, path, signature: new Uint8Array(64).fill(1) };
   return encodeRecord({ type, salt: new Uint8Array(16).fill(2), content }, proof);
 }

@@ -529,12 +529,8 @@ export class Conversation {
     if (shown === null) this.#topic = null;
     const update =
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
-    this.#options.onRowsChanged({
-      ...update,
-      settled,
-      missedTo: this.#missedTo,
-      readTo: this.#newAfter,
-    });
+    const marks = { missedTo: this.#missedTo, readTo: this.#newAfter };
+    this.#options.onRowsChanged({ ...update, settled, ...marks });
     for (const notice of turns) this.#options.onListNotice(notice);
     this.#countSoon();
     this.#onRead();

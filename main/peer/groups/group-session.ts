@@ -1,7 +1,6 @@
 /**
  * One of the user's groups. It connects the group's opener, conversation, read state and presence, tracks the peer's
- * status, and answers the requests about the group as a whole. Entries are emitted in
- * order, and never for a cancelled attempt.
+ * status, and answers the requests about the group as a whole. Entries are emitted in order, and never for a cancelled attempt.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type {
@@ -63,10 +62,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly log: Logger;
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
-  readonly notifier: Pick<
-    Notifier,
-    'close' | 'onCorrection' | 'onMessage' | 'onAdmitted' | 'onRead' | 'onListNotice'
-  >;
+  readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** A new group could not be opened: see {@link GroupOpener.refusal}. */
@@ -499,12 +495,10 @@ export class GroupSession implements GroupAnswers {
       onUnread: (message) => this.#events.onUnread(message),
       onListNotice: (notice) => this.#events.onListNotice(notice),
       topicReadState: () => this.#topicReadState(),
-      isAdmin: (who) =>
-        peer
-          .status()
-          .members.some(
-            ({ admin, key }) => admin === true && personOf(key, peer.status().members) === who,
-          ),
+      isAdmin: (who) => {
+        const { members } = peer.status();
+        return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
+      },
       onCorrection: (correction) => notifier.onCorrection(this.ref, correction),
     });
   }

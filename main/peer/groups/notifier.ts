@@ -144,15 +144,8 @@ export class Notifier {
     { message, question, turn }: ListNotice,
   ): void {
     const text = describeListNotification(turn, question);
-    this.onMessage({
-      ...list,
-      message,
-      author: '',
-      by: '',
-      text,
-      isMention: true,
-      isMissed: false,
-    });
+    const event = { ...list, message, author: '', by: '', text };
+    this.onMessage({ ...event, isMention: true, isMissed: false });
   }
 
   /** Notifies of a join request from the local network. */

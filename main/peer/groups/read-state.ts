@@ -7,7 +7,7 @@ import type { GroupArgs, ReadStateAnswers } from '../../../shared/ipc/requests.t
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
 import type { GroupRecord } from './settings-schema.ts';
-import type { SettingsStore } from './settings-store.ts';
+import type { GroupChange, SettingsStore } from './settings-store.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Answered } from '../view/view-messages.ts';
 
@@ -58,10 +58,7 @@ export class ReadState implements ReadStateAnswers {
     for (const { author, id } of this.#conversation?.pending ?? []) newest.set(author, id);
     const known = this.#record()?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#options.store.updateGroupLater(this.#ref, {
-      readTo,
-      ...((readPending ?? known) && { readPending }),
-    });
+    this.#save({ readTo, ...((readPending ?? known) && { readPending }) });
     this.#options.onRead();
     return null;
   }
@@ -81,7 +78,7 @@ export class ReadState implements ReadStateAnswers {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
-    this.#options.store.updateGroupLater(this.#ref, raised);
+    this.#save(raised);
     this.#conversation?.markReadElsewhere(raised.readTo, raised.readPending);
     return true;
   }
@@ -91,16 +88,14 @@ export class ReadState implements ReadStateAnswers {
    * offline, and only it knows which messages it has shown.
    */
   noteAnswer({ sentAt, seq }: Answered): void {
-    this.#options.store.updateGroupLater(this.#ref, { answer: { sentAt, seq } });
+    this.#save({ answer: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#conversation;
     if (conversation === null) return;
-    this.#options.store.updateGroupLater(this.#ref, {
-      readIn: { ...this.#record()?.readIn, [topic]: seq },
-    });
+    this.#save({ readIn: { ...this.#record()?.readIn, [topic]: seq } });
     conversation.markReadIn(topic);
     await conversation.recountUnread();
     const isAllRead =
@@ -109,7 +104,7 @@ export class ReadState implements ReadStateAnswers {
   }
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#options.store.updateGroupLater(this.#ref, { topic: topic ?? undefined });
+    this.#save({ topic: topic ?? undefined });
     await this.#conversation?.show(topic);
     return null;
   }
@@ -124,13 +119,15 @@ export class ReadState implements ReadStateAnswers {
   rewindTo(after: Seq): void {
     const { answer, readIn = {}, readTo = null } = this.#record() ?? {};
     if (answer !== undefined && answer.seq > after) this.noteAnswer({ ...answer, seq: after });
-    if (readTo !== null && readTo > after)
-      this.#options.store.updateGroupLater(this.#ref, { readTo: after });
+    if (readTo !== null && readTo > after) this.#save({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0)
-      this.#options.store.updateGroupLater(this.#ref, { readIn: Object.fromEntries(kept) });
+    if (kept.length > 0) this.#save({ readIn: Object.fromEntries(kept) });
+  }
+
+  #save(change: GroupChange): void {
+    this.#options.store.updateGroupLater(this.#ref, change);
   }
 
   #record(): GroupRecord | null {

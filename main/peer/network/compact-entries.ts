@@ -31,9 +31,9 @@ import {
 import {
   type Allocate,
   chainedLength,
-  SIGNATURE_BYTES,
-  SIBLING_HASH_BYTES,
+  HEADER_BYTES,
   MERKLE_DEPTH_MAX,
+  NODE_BYTES,
 } from '../../../shared/record/record.ts';
 import { FRAME_BYTES_MAX } from './limits.ts';
 import { chainHash, DerivedEntry } from '../record/verification.ts';
@@ -47,10 +47,7 @@ const IN_FULL = 0x80;
 const PART_BOUNDS = [
   1,
   4,
-  ...Array.from(
-    { length: MERKLE_DEPTH_MAX + 1 },
-    (_, step) => 4 + SIGNATURE_BYTES + step * SIBLING_HASH_BYTES,
-  ),
+  ...Array.from({ length: MERKLE_DEPTH_MAX + 1 }, (_, depth) => HEADER_BYTES + depth * NODE_BYTES),
 ];
 const PARTS = PART_BOUNDS.length - 1;
 /** Parts that every record has. */

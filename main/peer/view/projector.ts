@@ -138,9 +138,9 @@ export class Projector {
       if (view === this.#onDisk) this.#deletions.forgetFinal(entries, decided);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
-      const notices =
+      const turns =
         view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
-      if (view.seq > before) this.#show(view, changed, notices);
+      if (view.seq > before) this.#show(view, changed, turns);
       // If the log withheld entries that were final at the request, the next call of `final` retries.
       if (view.seq > before || view.seq >= this.#commitIndexAtRead) this.#advance();
     });
@@ -221,13 +221,13 @@ export class Projector {
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
-  #show(view: ViewDatabase, changed: readonly Place[], notices: readonly ListNotice[]): void {
+  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[]): void {
     const newest = this.#inMemory;
     if (newest === null) {
-      this.#emit(view, changed, notices);
+      this.#emit(view, changed, turns);
     } else if (view === newest) {
       newest.index(Infinity);
-      this.#emit(newest, changed, notices);
+      this.#emit(newest, changed, turns);
     } else if (view.seq >= newest.seq) {
       newest.close();
       this.#inMemory = null;
@@ -236,7 +236,7 @@ export class Projector {
   }
 
   /** While the view is behind the commit index, new rows are only counted. */
-  #emit(view: ViewDatabase, changed: readonly Place[], notices: readonly ListNotice[] = []): void {
+  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[] = []): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
@@ -249,17 +249,7 @@ export class Projector {
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
-    this.#handlers.changed({
-      isFresh,
-      seq,
-      places,
-      end,
-      rows,
-      skipped,
-      newest,
-      turns: notices,
-      shown,
-    });
+    this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
   }
 
   #skippedBefore(view: ViewDatabase, place: Place): ViewChange['skipped'] {

@@ -48,18 +48,14 @@ function Overview(props: {
   readonly devices: DevicesView;
   readonly onRetire: (id: DeviceId) => void;
 }) {
-  const { retireThisDevice, shareGroups } = useActions();
+  const { retireSelf, shareGroups } = useActions();
   const { handingOver, list, withheld } = props.devices;
   const [self, ...others] = list;
   if (handingOver !== null) {
     return (
       <div className="dialog-note" role="status">
         <p>{t.devices.move.waiting(handingOver.map(sanitizeLine))}</p>
-        <button
-          type="button"
-          className="button"
-          onClick={() => void retireThisDevice({ isOn: false })}
-        >
+        <button type="button" className="button" onClick={() => void retireSelf({ isOn: false })}>
           {t.devices.move.stop}
         </button>
       </div>

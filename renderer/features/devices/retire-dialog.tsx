@@ -53,7 +53,7 @@ export function RetireDialog(props: {
 }
 
 export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
-  const { retireThisDevice } = useActions();
+  const { retireSelf } = useActions();
   const words = t.devices.move;
   return (
     <Dialog title={words.title} onClose={onClose}>
@@ -62,7 +62,7 @@ export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
         label={words.confirm}
         cancelLabel={t.devices.retire.keep}
         isDestructive
-        onConfirm={() => retireThisDevice({ isOn: true }).then(ok)}
+        onConfirm={() => retireSelf({ isOn: true }).then(ok)}
         onClose={onClose}
       />
     </Dialog>

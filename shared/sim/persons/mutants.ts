@@ -94,8 +94,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'device-picks-for-itself': {
     file: '../view/fold.ts',
-    find: 'belongs ? { ...said, author, seq',
-    replace: 'belongs ? { ...said, author: signed.author, seq',
+    find: 'belongs ? { ...payload, author, seq',
+    replace: 'belongs ? { ...payload, author: signed.author, seq',
   },
   'retired-device-edits': {
     file: '../view/fold.ts',

@@ -119,7 +119,7 @@ export class LinkedDevices {
     return notReady(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
   }
 
-  retireThisDevice(isOn: boolean): void {
+  retireSelf(isOn: boolean): void {
     this.#store.state.isMoving = isOn;
     this.#retirement.stopHandingOver();
     this.#commit();

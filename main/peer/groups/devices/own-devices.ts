@@ -144,8 +144,8 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return (await this.#load()).retire(ids);
   }
 
-  async retireThisDevice({ isOn }: Args<'retireThisDevice'>): Promise<null> {
-    (await this.#load()).retireThisDevice(isOn);
+  async retireSelf({ isOn }: Args<'retireSelf'>): Promise<null> {
+    (await this.#load()).retireSelf(isOn);
     return null;
   }
 

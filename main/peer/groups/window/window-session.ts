@@ -183,10 +183,8 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
     const { store, manager } = this.#options;
-    await Promise.all([
-      manager.get(ref)?.recountUnread(),
-      dropDeletedEdits(store, manager.get(ref)),
-    ]);
+    const before = manager.get(ref);
+    await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
     const group = manager.get(ref);
     if (group === null) return null;

@@ -124,7 +124,7 @@ export class ListCommands implements ListAnswers {
       : badCommandAsync(`that list has no option ${pick.option}`);
   }
 
-  /** Adds an option to one of the user's lists. Resolves like {@link pick}. */
+  /** Adds an option to one of the user's lists. */
   async addOption(
     added: NewOption & { readonly message: MessageId },
     ref?: unknown,
@@ -145,7 +145,7 @@ export class ListCommands implements ListAnswers {
     return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), ref);
   }
 
-  /** Only the list's author and admins may close it. Resolves like {@link pick}. */
+  /** Only the list's author and admins may close it. */
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);

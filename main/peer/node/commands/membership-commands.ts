@@ -66,7 +66,7 @@ export interface MembershipCommandsDeps {
   readonly status: StatusReporter;
 }
 
-interface RemovalRequest {
+interface Removal {
   readonly who: PeerKey;
   readonly endsInvites?: boolean | undefined;
 }
@@ -141,10 +141,7 @@ export class MembershipCommands implements MembershipAnswers {
   }
 
   /** For admins. `endsInvites` also revokes all open invites. */
-  removeMember(
-    { endsInvites = false, who: key }: RemovalRequest,
-    ref?: unknown,
-  ): Promise<SendOutcome> {
+  removeMember({ endsInvites = false, who: key }: Removal, ref?: unknown): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return badCommandAsync('only admins can remove somebody');

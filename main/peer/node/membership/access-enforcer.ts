@@ -116,10 +116,8 @@ export class AccessEnforcer {
    * The next start must know of this peer's removal, since no member may be online to repeat it. A retirement that is not
    * final may still lose against another one, so the next start asks again.
    */
-  #persistOwnRemoval(
-    { isFinal, message, vouchers = [] }: RemovalEvidence,
-    at: 'front' | 'back',
-  ): void {
+  #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
+    const { isFinal, message, vouchers = [] } = evidence;
     const { core, group } = this.#deps;
     if (group.roster?.removed.get(group.self)?.id !== message.id) return;
     if (message.body[0] === RETIREMENT && !isFinal) return;

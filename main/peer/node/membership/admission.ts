@@ -194,11 +194,8 @@ export class AdmissionControl {
   forkEvidence(): Uint8Array {
     const { roots } = this.#group;
     const credentials = roots.fork === null ? null : this.credentialsOf(roots.fork.by);
-    const parts = [
-      encodeRoots(roots),
-      ...(credentials === null ? [] : [encodeCredentials(credentials)]),
-    ];
-    const evidence = concatBytes(...parts);
+    if (credentials === null) return encodeRoots(roots);
+    const evidence = concatBytes(encodeRoots(roots), encodeCredentials(credentials));
     return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
   }
 
@@ -227,15 +224,9 @@ export class AdmissionControl {
     const inviteChain = this.#roster.admissionChainOf(who);
     if (inviteChain === null) return null;
     const { seq = null, voucher = null } = this.#roster.admittedDevices.get(who) ?? {};
-    const isFinal = this.#roster.isFinalMember(who);
+    const finalSeq = this.#roster.isFinalMember(who) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
-    return {
-      kind: 'member',
-      roots,
-      seq: (isFinal && seq) || 0,
-      inviteChain,
-      ...(voucher && { voucher }),
-    };
+    return { kind: 'member', roots, seq: finalSeq, inviteChain, ...(voucher && { voucher }) };
   }
 
   /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
@@ -502,11 +493,8 @@ export interface RemovalEvidence {
   readonly isFinal: boolean;
 }
 
-export function encodeRemovalEvidence({
-  isFinal,
-  message,
-  vouchers = [],
-}: RemovalEvidence): Uint8Array {
+export function encodeRemovalEvidence(evidence: RemovalEvidence): Uint8Array {
+  const { isFinal, message, vouchers = [] } = evidence;
   const w = new ByteWriter();
   writeMessages(w, [message, ...vouchers]);
   // Older apps ignore this byte.

@@ -170,9 +170,8 @@ export class GroupState {
     const proof = deviceDeletionIn(deletion.body);
     if (proof?.by !== deletion.author || this.roster?.isMember(proof.by) !== true) return [];
     const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
-    const isOnePerson = devices.every(
-      (device) => this.personOf(device) === this.personOf(proof.by),
-    );
+    const person = this.personOf(proof.by);
+    const isOnePerson = devices.every((device) => this.personOf(device) === person);
     return isOnePerson && this.#signatures?.isValidDeletion(deletion) === true ? devices : [];
   };
 
