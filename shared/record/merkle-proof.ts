@@ -32,12 +32,8 @@ export function buildMerkleTree(
     // A missing sibling is all zeros.
     level.fill(0, count * NODE_BYTES, (count + 1) * NODE_BYTES);
     for (let leafIndex = 0; leafIndex < digests.length; leafIndex++) {
-      copyNode(
-        level,
-        (leafIndex >> height) ^ 1,
-        paths,
-        (leafIndex * pathBytes) / NODE_BYTES + height,
-      );
+      const sibling = (leafIndex >> height) ^ 1;
+      copyNode(level, sibling, paths, (leafIndex * pathBytes) / NODE_BYTES + height);
     }
     count = Math.ceil(count / 2);
     for (let leafIndex = 0; leafIndex < count; leafIndex++) {

@@ -134,10 +134,8 @@ export function forwardOf(messages: readonly TextRow[], status: PeerStatus | nul
  * Another member's text is forwarded as a quote whose first line names the author, so apps without support for
  * forwarding display it too.
  */
-function forwardedOf(
-  { author, id, content }: TextRow,
-  status: PeerStatus | null,
-): ForwardedMessage {
+function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage {
+  const { author, id, content } = row;
   const { file, linkPreview } = content;
   const text = textWithResult(content, (who) => authorName(status, who));
   const isOwn = isSelf(status, author) || text === '';

@@ -42,7 +42,7 @@ import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommandAsync, type Outbox } from './outbox.ts';
+import { badCommand, type Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export interface ListCommandsDeps {
@@ -116,12 +116,10 @@ export class ListCommands implements ListAnswers {
   /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
   async checkedPick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
     const list = (await this.outlineOf(pick.message))?.list;
-    if (list === undefined) return badCommandAsync(NO_LIST);
-    if (list.isClosed) return badCommandAsync(IS_CLOSED);
+    if (list === undefined) return badCommand(NO_LIST);
+    if (list.isClosed) return badCommand(IS_CLOSED);
     const hasOption = list.options.some(({ number }) => number === pick.option);
-    return hasOption
-      ? this.pick(pick, ref)
-      : badCommandAsync(`that list has no option ${pick.option}`);
+    return hasOption ? this.pick(pick, ref) : badCommand(`that list has no option ${pick.option}`);
   }
 
   /** Adds an option to one of the user's lists. */
@@ -131,16 +129,15 @@ export class ListCommands implements ListAnswers {
   ): Promise<SendOutcome> {
     const { message } = added;
     const wrong = listOptionProblem(added);
-    if (wrong !== null) return badCommandAsync(wrong);
+    if (wrong !== null) return badCommand(wrong);
     const result = await this.outlineOf(message);
-    if (result === null || this.#deps.additions.hasDeleted(message))
-      return badCommandAsync(NO_LIST);
+    if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
     if (!this.#deps.group.isSelf(result.author))
-      return badCommandAsync('only its author adds options to a list');
-    if (result.list.isClosed) return badCommandAsync(IS_CLOSED);
+      return badCommand('only its author adds options to a list');
+    if (result.list.isClosed) return badCommand(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
-    if (option > OPTIONS_MAX) return badCommandAsync(`a list has at most ${OPTIONS_MAX} options`);
+    if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
     this.#added.set(message, option);
     return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), ref);
   }
@@ -149,10 +146,9 @@ export class ListCommands implements ListAnswers {
   async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
-    if (found?.body[0] !== LIST) return badCommandAsync(NO_LIST);
+    if (found?.body[0] !== LIST) return badCommand(NO_LIST);
     const isOwn = group.isSelf(found.author);
-    if (!isOwn && !group.isAdmin)
-      return badCommandAsync('only its author and admins can close a list');
+    if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
     return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
   }
 

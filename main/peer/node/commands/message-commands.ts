@@ -189,8 +189,8 @@ export class MessageCommands implements MessageAnswers {
       this.#deps.lists.outlineOf(message),
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommandAsync('that message is deleted');
-    if (outline?.list.isClosed === true) return badCommandAsync(IS_CLOSED);
+      return badCommand('that message is deleted');
+    if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...record.value }), ref);
@@ -203,15 +203,15 @@ export class MessageCommands implements MessageAnswers {
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
-    if (!isLinkPreview(added.preview)) return badCommandAsync('no record can have this preview');
+    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
-      return badCommandAsync('not everybody can read previews until messages are final again');
+      return badCommand('not everybody can read previews until messages are final again');
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
     if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommandAsync('that message is deleted');
+      return badCommand('that message is deleted');
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 

@@ -108,9 +108,8 @@ export class TopicCommands implements TopicAnswers {
     const other = findTopicByName(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
-    return wrong === null
-      ? this.#send({ topic, verb: 'rename', name }, ref)
-      : badCommandAsync(wrong);
+    if (wrong !== null) return badCommandAsync(wrong);
+    return this.#send({ topic, verb: 'rename', name }, ref);
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
@@ -119,9 +118,8 @@ export class TopicCommands implements TopicAnswers {
     ref?: unknown,
   ): Promise<SendOutcome> {
     const wrong = this.#wrongChange(topic);
-    return wrong === null
-      ? this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, ref)
-      : badCommandAsync(wrong);
+    if (wrong !== null) return badCommandAsync(wrong);
+    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, ref);
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
@@ -131,10 +129,10 @@ export class TopicCommands implements TopicAnswers {
   ): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
-    if (message === null) return badCommandAsync('this peer has no message with that id');
+    if (message === null) return badCommand('this peer has no message with that id');
     const isOwn = group.isSelf(message.author);
     if (!isOwn && !group.isAdmin)
-      return badCommandAsync('only its author and admins can move a message');
+      return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
     return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
