@@ -1,6 +1,7 @@
 /** A button that shows only an icon. */
-import type { LucideIcon } from 'lucide-react';
+import { type LucideIcon, X } from 'lucide-react';
 import type { ComponentProps } from 'react';
+import { t } from '../../shared/i18n/texts.ts';
 
 interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
   readonly Icon: LucideIcon;
@@ -17,4 +18,9 @@ export function IconButton({ className, Icon, label, size = 18, ...rest }: IconB
       <Icon size={size} aria-hidden />
     </button>
   );
+}
+
+/** The cross that dismisses a notice. */
+export function DismissButton({ onClick }: { readonly onClick: () => void }) {
+  return <IconButton Icon={X} size={16} label={t.header.dismiss} onClick={onClick} />;
 }

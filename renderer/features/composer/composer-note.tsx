@@ -1,7 +1,7 @@
 /** A dismissible note above the composer. */
-import { type LucideIcon, X } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t } from '../../../shared/i18n/texts.ts';
+import { DismissButton } from '../../ui/icon-button.tsx';
 import './composer-note.css';
 
 export function ComposerNote(props: {
@@ -21,15 +21,7 @@ export function ComposerNote(props: {
           {action.words}
         </button>
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={props.onClose}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      <DismissButton onClick={props.onClose} />
     </div>
   );
 }

@@ -1,10 +1,11 @@
 /** The ways into the recovery dialogs, which are loaded when one is first shown, and the notes about the file. */
-import { LifeBuoy, TriangleAlert, X } from 'lucide-react';
+import { LifeBuoy, TriangleAlert } from 'lucide-react';
 import { lazy } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
@@ -57,15 +58,7 @@ export function RestoreRefusal() {
     <div className="notice asker" role="alert">
       <TriangleAlert size={16} aria-hidden />
       <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={() => void dismissRecoveryNote({ note: 'refused' })}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      <DismissButton onClick={() => void dismissRecoveryNote({ note: 'refused' })} />
     </div>
   );
 }

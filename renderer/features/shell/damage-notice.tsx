@@ -1,7 +1,7 @@
 /** Says which of the app's files were damaged. It belongs to no group, since the list of groups may be among them. */
-import { TriangleAlert, X } from 'lucide-react';
-import { t } from '../../../shared/i18n/texts.ts';
+import { TriangleAlert } from 'lucide-react';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { DismissButton } from '../../ui/icon-button.tsx';
 
 export function DamageNotice() {
   const { dismissDamage } = useActions();
@@ -11,15 +11,7 @@ export function DamageNotice() {
     <div className="notice asker" role="alert">
       <TriangleAlert size={16} aria-hidden />
       <p>{damage.join(' ')}</p>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={() => void dismissDamage()}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      <DismissButton onClick={() => void dismissDamage()} />
     </div>
   );
 }

@@ -1,11 +1,12 @@
 /** Notices below the header: an alarm if the history has diverged, and the latest error until dismissed. */
-import { ListChecks, OctagonAlert, TriangleAlert, X } from 'lucide-react';
+import { ListChecks, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { HostGoneNotice } from './host-gone-notice.tsx';
@@ -56,15 +57,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />
           <p>{notice.message}</p>
-          <button
-            type="button"
-            className="icon-button"
-            aria-label={t.header.dismiss}
-            title={t.header.dismiss}
-            onClick={dismissNotice}
-          >
-            <X size={16} aria-hidden />
-          </button>
+          <DismissButton onClick={dismissNotice} />
         </div>
       )}
       <HostGoneNotice isHidden={alarm} />
@@ -108,15 +101,7 @@ function TurnNotice() {
       <button type="button" className="button" onClick={() => show(news.seq)}>
         {t.lists.show}
       </button>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={t.header.dismiss}
-        title={t.header.dismiss}
-        onClick={dismissTurn}
-      >
-        <X size={16} aria-hidden />
-      </button>
+      <DismissButton onClick={dismissTurn} />
     </div>
   );
 }
