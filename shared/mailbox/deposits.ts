@@ -22,7 +22,7 @@ interface Sighting {
   letter: { readonly contents: Contents; readonly events: readonly Sighting[] } | null;
 }
 
-export function isLive({ createdAt, relay }: Deposit, wall: number): boolean {
+export function isOnRelay({ createdAt, relay }: Deposit, wall: number): boolean {
   return relay !== null && wall < createdAt + LIFETIME_MS;
 }
 
@@ -111,9 +111,9 @@ export class Deposits {
     }
     const hasRecords = ({ ids, runs }: Deposit): boolean => ids.length + runs.length > 0;
     this.#state.deposits = all.filter(
-      (one) => isLive(one, wall) && (one.isWelcome || hasRecords(one)),
+      (one) => isOnRelay(one, wall) && (one.isWelcome || hasRecords(one)),
     );
-    for (const one of all) if (!isLive(one, wall) && hasRecords(one)) this.assume(one);
+    for (const one of all) if (!isOnRelay(one, wall) && hasRecords(one)) this.assume(one);
   }
 
   /**
@@ -121,7 +121,9 @@ export class Deposits {
    * expired, and the one that was noted first that the relay has not been emptied since.
    */
   toCheck(relay: string, now: Now): string | null {
-    const live = this.#state.deposits.filter((one) => one.relay === relay && isLive(one, now.wall));
+    const live = this.#state.deposits.filter(
+      (one) => one.relay === relay && isOnRelay(one, now.wall),
+    );
     const [oldest] = live.toSorted((a, b) => a.createdAt - b.createdAt);
     const isDue = (event: string): boolean =>
       now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= CHECK_MS;

@@ -65,7 +65,7 @@ test('a text is left only for its recipients, and a later member gets a letter o
   post();
   machine.group = { ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] };
   expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
-  expect(plan()).toMatchObject({ errand: 'repair', selection: { messages: [text(1)] } });
+  expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
 
 test('the letters of a removed member count as gone', () => {
@@ -78,7 +78,7 @@ test('the letters of a removed member count as gone', () => {
   expect(claims().deliveries[0].leftFor).toContain(ben.member.key);
   machine.group = { ...machine.group, devices: [ada, ben], absent: [ben] };
   expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
-  expect(plan()).toMatchObject({ errand: 'repair', selection: { messages: [text(1)] } });
+  expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
 
 test('two relays with one address hold one copy, and the second goes to another address', () => {
@@ -86,7 +86,7 @@ test('two relays with one address hold one copy, and the second goes to another 
   write();
   post(['a', 'b']);
   expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
-  expect(plan()).toMatchObject({ errand: 'copy', relays: ['c'] });
+  expect(plan()).toMatchObject({ task: 'copy', relays: ['c'] });
   post(['c']);
   expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
 });
@@ -106,7 +106,7 @@ test('a text is left for a device that may lack a choice only once both lists ha
   const { claims, hear, machine, plan, post } = afterReplacement();
   for (const relay of ['x', 'y']) {
     expect(claims().deliveries).toMatchObject([{ leftFor: [] }]);
-    expect(plan()).toMatchObject({ errand: 'copy', relays: [relay] });
+    expect(plan()).toMatchObject({ task: 'copy', relays: [relay] });
     post([relay]);
   }
   expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
@@ -142,7 +142,7 @@ test('a day before the relays drop a text, it counts as gone and is posted again
   expect(claims().deliveries).toMatchObject([{ leftFor: [ben.member.key] }]);
   now.wall += DAY_MS;
   expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
-  expect(plan({ isFlushing: true }).errand).toBe('repair');
+  expect(plan({ isFlushing: true }).task).toBe('repair');
 });
 
 test('a refill is answered once, and not beyond the day’s budget', () => {
@@ -150,14 +150,14 @@ test('a refill is answered once, and not beyond the day’s budget', () => {
   write();
   post();
   hear({ receipt: { wantsRefill: true } });
-  expect(plan().errand).toBe('repair');
+  expect(plan().task).toBe('repair');
   post();
   expect(plan().kind).toBe('wait');
   state.refill = { ...state.refill, bytes: 256 * 1024 };
   hear({ receipt: { wantsRefill: true } });
   expect(plan().kind).toBe('wait');
   now.wall += DAY_MS;
-  expect(plan().errand).toBe('repair');
+  expect(plan().task).toBe('repair');
 });
 
 test('a text goes before a receipt, which leaves the last tokens alone', () => {
@@ -166,7 +166,7 @@ test('a text goes before a receipt, which leaves the last tokens alone', () => {
   machine.owe('due');
   expect([plan().kind, plan(scarce).kind]).toEqual(['receipt', 'wait']);
   write();
-  expect(plan(scarce).errand).toBe('messages');
+  expect(plan(scarce).task).toBe('messages');
 });
 
 test('the read mark is posted again until it covers the mail', () => {
@@ -179,13 +179,13 @@ test('the read mark is posted again until it covers the mail', () => {
   expect(owed(6)).toBe('none');
 });
 
-test('a post that fails delays only its own errand', () => {
+test('a post that fails delays only its own task', () => {
   const { machine, plan, post, write } = adaWith();
   machine.owe('due');
   post([]);
   expect(plan()).toEqual({ kind: 'wait', until: 20_000 });
   write();
-  expect(plan().errand).toBe('messages');
+  expect(plan().task).toBe('messages');
 });
 
 test('a welcome counts only on a relay that has served the request, and goes there first', () => {
@@ -224,7 +224,7 @@ test('another member’s welcome is believed only as far as the log reaches', ()
 });
 
 test.each([
-  ['a hidden page', ({ machine }) => (machine.pacing.isHurried = true), 0],
+  ['a hidden page', ({ machine }) => (machine.pacing.isPageHidden = true), 0],
   ['a conversation', ({ hear }) => hear({ messages: [messageOf(50, 2)] }), 200],
 ])('in %s a text does not wait for the pause after a letter', (_, begin, delayMs) => {
   const one = adaWith();
@@ -233,7 +233,7 @@ test.each([
   one.write();
   expect(one.plan()).toEqual({ kind: 'wait', until: 3_000 });
   begin(one);
-  expect([one.machine.pacing.planAt(0), one.plan().errand]).toEqual([delayMs, 'messages']);
+  expect([one.machine.pacing.planAt(0), one.plan().task]).toEqual([delayMs, 'messages']);
 });
 
 test.each([
@@ -244,7 +244,7 @@ test.each([
   write();
   expect(plan(given)).toEqual({ kind: 'wait', until });
   now.monotonic = until;
-  expect(plan(given).errand).toBe('messages');
+  expect(plan(given).task).toBe('messages');
 });
 
 test('entries without a message hide no due ones', () => {

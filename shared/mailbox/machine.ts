@@ -285,7 +285,7 @@ export class MailMachine {
     const all = subscriptionsOf(this.#state, this.group);
     const { fresh, repair } = this.#dueSubscriptions(wall);
     const due =
-      job.errand === 'subscriptions' ? [...fresh, ...repair] : job.errand === 'copy' ? [] : fresh;
+      job.task === 'subscriptions' ? [...fresh, ...repair] : job.task === 'copy' ? [] : fresh;
     return {
       held: all.map((one) => shortIdOf(subscriptionIdOf(one))),
       subscriptions: subscriptionsWithin(SUBSCRIPTIONS_BYTES, job.kind === 'welcome' ? all : due),
@@ -344,7 +344,7 @@ export class MailMachine {
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
       if (this.#isForAll(job)) this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
       // A second copy goes to one relay, whose own backoff paces it.
-      if (job.errand !== 'copy') this.pacing.failed(job.errand, now.monotonic);
+      if (job.task !== 'copy') this.pacing.failed(job.task, now.monotonic);
       return false;
     }
     for (const { createdAt, id, storedAt } of events)
@@ -353,12 +353,12 @@ export class MailMachine {
     this.#noteStored(letter, ids, this.#contentsOf(letter, Infinity));
     if (this.#isForAll(job))
       [state.postedAt, this.#reading.toldTo] = [now.wall, letter.receipt.readTo];
-    if (job.kind === 'records' && job.errand === 'repair') {
+    if (job.kind === 'records' && job.task === 'repair') {
       const day = Math.floor(now.wall / DAY_MS);
       const before = state.refill.day === day ? state.refill.bytes : 0;
       state.refill = { day, bytes: before + job.selection.dueBytes };
     }
-    this.pacing.posted(job.errand, job.kind === 'records' && job.selection.isFull, now.monotonic);
+    this.pacing.posted(job.task, job.kind === 'records' && job.selection.isFull, now.monotonic);
     return true;
   }
 

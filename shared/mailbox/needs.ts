@@ -2,7 +2,7 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
-import { isLive } from './deposits.ts';
+import { isOnRelay } from './deposits.ts';
 import { recipientOf } from './letter.ts';
 import { listsOf } from './overlap.ts';
 import {
@@ -59,7 +59,7 @@ interface Reader {
 const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
   seq !== null && runs.some(([first, last]) => first <= seq && seq <= last);
 
-const isOn = ({ relay }: Deposit, relays: readonly string[]): boolean =>
+const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
   relay !== null && relays.includes(relay);
 
 /** Whether a device's letters, or its place in the log, show that it fetches a sender's letters. */
@@ -116,15 +116,15 @@ export class Needs {
     const askedOn = isJoining && known.askedOn.length > 0 ? known.askedOn : relays;
     const live = offered.filter(
       (one) =>
-        isLive(one, wall) &&
-        (isOn(one, relays) || (one.isWelcome && isOn(one, askedOn))) &&
+        isOnRelay(one, wall) &&
+        (isOnList(one, relays) || (one.isWelcome && isOnList(one, askedOn))) &&
         one.sentAt > known.missedUpTo &&
         (one.from === null
           ? one.isWelcome
           : one.from === this.#self || this.#senders.has(one.from)),
     );
     const hasWelcomeOn = (list: readonly string[]): boolean =>
-      live.some((one) => one.isWelcome && isOn(one, list));
+      live.some((one) => one.isWelcome && isOnList(one, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
     const fetchable = new Set(
       lacksWelcome ? [] : this.#fromKnownSenders(device, known, live, wall),

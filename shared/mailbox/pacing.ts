@@ -10,13 +10,13 @@ const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
-/** An errand's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
+/** A task's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
 const RETRY_MS = 20_000;
 /** How often an idle peer looks at what has expired. */
 export const IDLE_MS = HOUR_MS;
 
 /** The kinds of things to post, the most urgent first. */
-export type Errand =
+export type MailTask =
   | 'entries'
   | 'messages'
   | 'welcome'
@@ -28,36 +28,36 @@ export type Errand =
 
 export class Pacing {
   /** The page is hidden, and may be stopped at any moment. */
-  isHurried = false;
-  readonly #dueSince = new Map<Errand, number>();
-  readonly #retries = new Map<Errand, { at: number; readonly failures: number }>();
+  isPageHidden = false;
+  readonly #dueSince = new Map<MailTask, number>();
+  readonly #retries = new Map<MailTask, { at: number; readonly failures: number }>();
   #livelyUntil = -Infinity;
   #pausedUntil = -Infinity;
   #receiptAt = -Infinity;
 
   /** When to plan, after a change at `now`. */
   planAt(now: number): number {
-    if (this.isHurried) return now;
+    if (this.isPageHidden) return now;
     if (now < this.#livelyUntil) return now + LIVELY_BATCH_MS;
     return Math.max(now + BATCH_MS, this.#pausedUntil);
   }
 
-  /** When an errand may be done, if it has to stay due for `delayMs`. */
-  readyAt(errand: Errand, delayMs: number, now: number): number {
-    const since = this.#dueSince.get(errand) ?? now;
-    this.#dueSince.set(errand, since);
-    const isText = errand === 'entries' || errand === 'messages';
-    const isPaused = isText && !this.isHurried && now >= this.#livelyUntil;
+  /** When a task may be done, if it has to stay due for `delayMs`. */
+  readyAt(task: MailTask, delayMs: number, now: number): number {
+    const since = this.#dueSince.get(task) ?? now;
+    this.#dueSince.set(task, since);
+    const isText = task === 'entries' || task === 'messages';
+    const isPaused = isText && !this.isPageHidden && now >= this.#livelyUntil;
     return Math.max(
       since + delayMs,
-      this.#retries.get(errand)?.at ?? -Infinity,
+      this.#retries.get(task)?.at ?? -Infinity,
       isPaused ? this.#pausedUntil : -Infinity,
-      errand === 'receipt' ? this.#receiptAt + RECEIPT_PAUSE_MS : -Infinity,
+      task === 'receipt' ? this.#receiptAt + RECEIPT_PAUSE_MS : -Infinity,
     );
   }
 
-  notDue(errand: Errand): void {
-    this.#dueSince.delete(errand);
+  notDue(task: MailTask): void {
+    this.#dueSince.delete(task);
   }
 
   heardText(now: number): void {
@@ -69,20 +69,20 @@ export class Pacing {
     for (const retry of this.#retries.values()) retry.at = -Infinity;
   }
 
-  posted(errand: Errand, isFull: boolean, now: number): void {
-    this.#retries.delete(errand);
-    if (errand === 'receipt') this.#receiptAt = now;
-    else if (errand === 'entries' || errand === 'messages')
+  posted(task: MailTask, isFull: boolean, now: number): void {
+    this.#retries.delete(task);
+    if (task === 'receipt') this.#receiptAt = now;
+    else if (task === 'entries' || task === 'messages')
       this.#pausedUntil = isFull ? now : now + PAUSE_MS;
   }
 
-  hasFailed(errand: Errand): boolean {
-    return this.#retries.has(errand);
+  hasFailed(task: MailTask): boolean {
+    return this.#retries.has(task);
   }
 
-  failed(errand: Errand, now: number): void {
-    const failures = this.#retries.get(errand)?.failures ?? 0;
+  failed(task: MailTask, now: number): void {
+    const failures = this.#retries.get(task)?.failures ?? 0;
     const at = now + Math.min(IDLE_MS, RETRY_MS * 2 ** failures);
-    this.#retries.set(errand, { at, failures: failures + 1 });
+    this.#retries.set(task, { at, failures: failures + 1 });
   }
 }

@@ -5,7 +5,7 @@ import type { Entry, Message } from '../protocol/types.ts';
 import type { RingDuty } from '../push/ringer.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
-import { type Errand, IDLE_MS, type Pacing } from './pacing.ts';
+import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type Space, type Urgency } from './plan.ts';
 import { DAY_MS, type Device, type GroupView, type MailState, type Now } from './state.ts';
 
@@ -60,7 +60,7 @@ export interface Situation {
   readonly space: Space;
 }
 
-export type Job = { readonly errand: Errand; readonly relays: readonly string[] } & (
+export type Job = { readonly task: MailTask; readonly relays: readonly string[] } & (
   | { readonly kind: 'records'; readonly selection: Selection }
   | { readonly kind: 'welcome'; readonly device: Device }
   | { readonly kind: 'receipt' }
@@ -120,7 +120,7 @@ export class Planner {
     const { hasQuorum, isPoster } = this.#situation;
     const isFresh = ({ kind }: Need): boolean => kind === 'fresh';
     const delayMs = isPoster ? 0 : LEADER_MS;
-    const waitsForSeq = hasQuorum && !this.#parts.pacing.isHurried;
+    const waitsForSeq = hasQuorum && !this.#parts.pacing.isPageHidden;
     const takesMessages = this.#isReady(
       'messages',
       this.#messages.some(isFresh),
@@ -129,8 +129,8 @@ export class Planner {
     const selection = yield* this.#select(isFresh, takesMessages);
     const takesEntries = this.#isReady('entries', selection !== null, delayMs);
     if (selection === null || !(takesMessages || takesEntries)) return null;
-    const errand = takesMessages ? 'messages' : 'entries';
-    return { kind: 'records', errand, selection, relays: this.#parts.group.relays };
+    const task = takesMessages ? 'messages' : 'entries';
+    return { kind: 'records', task, selection, relays: this.#parts.group.relays };
   }
 
   #welcome(): Job | null {
@@ -156,7 +156,7 @@ export class Planner {
     const next = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
-    return { kind: 'welcome', errand: 'welcome', device: next.device, relays: next.relays };
+    return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
   }
 
   /** A letter without records, for its push section. */
@@ -166,12 +166,12 @@ export class Planner {
     const { ringDuty } = this.#situation;
     const ringDelayMs = ringDuty === 'own' ? 0 : TURN_MS + this.#sharedDelayMs;
     if (this.#isReady('ring', ringDuty !== 'none' && this.#isAnyRead, ringDelayMs))
-      return { kind: 'receipt', errand: 'ring', relays };
+      return { kind: 'receipt', task: 'ring', relays };
     const isFresh = subscriptions.fresh.length > 0;
     const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnyRead);
     const isReady = this.#isReady('subscriptions', isDue, isFresh ? 0 : this.#sharedDelayMs);
     return isReady && (isFresh || this.#hasSpareTokens())
-      ? { kind: 'receipt', errand: 'subscriptions', relays }
+      ? { kind: 'receipt', task: 'subscriptions', relays }
       : null;
   }
 
@@ -184,7 +184,7 @@ export class Planner {
       hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
     const isReady = this.#isReady('repair', selection !== null, this.#sharedDelayMs);
     if (selection === null || !isReady || !this.#hasSpareTokens()) return null;
-    return { kind: 'records', errand: 'repair', selection, relays: group.relays };
+    return { kind: 'records', task: 'repair', selection, relays: group.relays };
   }
 
   /** Only for a relay that can take it now: a post that waits would hold up the texts. */
@@ -204,7 +204,7 @@ export class Planner {
       const selection = yield* this.#select(
         (need) => need.kind === 'short' && need.relays.includes(url),
       );
-      if (selection !== null) return { kind: 'records', errand: 'copy', selection, relays: [url] };
+      if (selection !== null) return { kind: 'records', task: 'copy', selection, relays: [url] };
     }
     return null;
   }
@@ -213,7 +213,7 @@ export class Planner {
     const { group, state } = this.#parts;
     if (!this.#isReady('receipt', state.receipt !== 'none', 0) || !this.#hasSpareTokens())
       return null;
-    return { kind: 'receipt', errand: 'receipt', relays: group.relays };
+    return { kind: 'receipt', task: 'receipt', relays: group.relays };
   }
 
   get #isAnyRead(): boolean {
@@ -234,13 +234,13 @@ export class Planner {
     return false;
   }
 
-  #isReady(errand: Errand, isDue: boolean, delayMs: number): boolean {
+  #isReady(task: MailTask, isDue: boolean, delayMs: number): boolean {
     const { isFlushing, now } = this.#situation;
     if (!isDue) {
-      this.#parts.pacing.notDue(errand);
+      this.#parts.pacing.notDue(task);
       return false;
     }
-    const at = this.#parts.pacing.readyAt(errand, delayMs, now.monotonic);
+    const at = this.#parts.pacing.readyAt(task, delayMs, now.monotonic);
     if (isFlushing || at <= now.monotonic) return true;
     this.#wakeBy(at);
     return false;

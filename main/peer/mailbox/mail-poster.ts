@@ -6,7 +6,7 @@ import { must } from '../../../shared/assert.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
-import type { Errand } from '../../../shared/mailbox/pacing.ts';
+import type { MailTask } from '../../../shared/mailbox/pacing.ts';
 import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
@@ -22,7 +22,7 @@ import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays
 import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 
-const PRIORITIES: Readonly<Record<Errand, PostPriority>> = {
+const PRIORITIES: Readonly<Record<MailTask, PostPriority>> = {
   entries: 'text',
   messages: 'text',
   copy: 'text',
@@ -180,7 +180,7 @@ export class MailPoster {
   }
 
   /** Posts what is due once these relays have a token. Resolves with whether every one of its envelopes is on a relay. */
-  async #post({ errand, relays }: Job): Promise<boolean> {
+  async #post({ task, relays }: Job): Promise<boolean> {
     const { onStored, roster, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
@@ -190,7 +190,7 @@ export class MailPoster {
       const event = await postStamped(this.#deps, {
         relays,
         // Whatever has become due meanwhile takes this place in the queue.
-        priority: () => (this.#isWoken ? 'text' : PRIORITIES[errand]),
+        priority: () => (this.#isWoken ? 'text' : PRIORITIES[task]),
         signal: abort.signal,
         onFirstCopy: () => {
           if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.ring();
@@ -222,7 +222,7 @@ export class MailPoster {
     const { job } = planned;
     const composed = await this.#compose(planned);
     if (composed === null) {
-      state.machine.pacing.failed(job.errand, monotonicNow());
+      state.machine.pacing.failed(job.task, monotonicNow());
       return null;
     }
     const { claim, onStored: ring } = await ringing.claim(job, composed);

@@ -140,7 +140,7 @@ export class Mailbox {
 
   /** A hidden page may be stopped at any moment, so its texts are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
-    if (this.#state !== null) this.#state.machine.pacing.isHurried = isHidden;
+    if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
     this.#service?.wake();
   }
 

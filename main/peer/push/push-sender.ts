@@ -94,11 +94,11 @@ export class PushSender implements Ringing {
   }
 
   async claim(job: Job, letter: Letter): Promise<PendingClaim> {
-    const isFirstPost = job.errand === 'messages' || job.errand === 'entries';
+    const isFirstPost = job.task === 'messages' || job.task === 'entries';
     if (isFirstPost) this.#hear(letter);
     await this.#records.resolveReplies();
     const ids = recordsIn(letter).map(({ id }) => id);
-    const scope = job.errand === 'ring' ? 'all' : isFirstPost ? 'carried' : 'none';
+    const scope = job.task === 'ring' ? 'all' : isFirstPost ? 'carried' : 'none';
     const { claim, onStored } = this.#ringer.claim(ids, scope, now());
     const newcomer = this.#newcomerOf(job);
     const admission: Alert = {

@@ -1,6 +1,6 @@
 /** The devices that this peer can ring: their subscriptions, whether they are online, and what they have. */
 import type { MailState } from '../../../shared/mailbox/state.ts';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { Subscriber } from '../../../shared/push/ringer.ts';
 import type { SignedSubscription } from '../../../shared/push/section.ts';
@@ -106,7 +106,7 @@ export class Subscribers {
   #isOnline(key: PeerKey): boolean {
     const { members, peers } = this.#deps.status.current();
     return (
-      peers.some((peer) => peer.key === key && peer.connected && !peer.suspected) ||
+      peers.some((peer) => peer.key === key && isLive(peer)) ||
       members.some((member) => member.key === key && member.heard === true)
     );
   }
