@@ -1,7 +1,11 @@
 /**
- * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a random
- * event under a tag that every holder of an invite can derive. So, like the refusal of a connection, it is only reported.
+ * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a
+ * timestamp under a tag that every holder of an invite can derive. So, like the refusal of a connection, it is only reported.
  */
+import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
+import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { BROWSERS_FORBIDDEN } from '../node/runtime/refusals.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
@@ -15,9 +19,13 @@ import type { RelayItem } from '../network/nostr-relays.ts';
 
 /** The least time between two notices of one peer. A joining browser accepts a notice that is this much older than its request. */
 const PAUSE_MS = 60_000;
-/** The times of events are whole seconds. */
-const RESOLUTION_MS = 1_000;
 const NOTICE_BYTES = 32;
+
+/** The notice's letter time. Older apps fill it with random bytes; then the end of the event's second stands in. */
+function timeOf({ content, createdAt }: RelayItem): number {
+  const time = new ByteReader(content).u53();
+  return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS ? time : createdAt + TICK_MS - 1;
+}
 
 export interface BanNoticesDeps {
   readonly group: GroupState;
@@ -49,12 +57,13 @@ export class BanNotices {
   }
 
   /** Returns false if the item is no notice. */
-  receive({ author, createdAt, tag }: RelayItem): boolean {
+  receive(item: RelayItem): boolean {
+    const { author, tag } = item;
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, roster } = this.#deps;
     // A joining peer knows no member's keys.
     if (group.current === null || roster.others.some(({ nostr }) => nostr === author))
-      this.#noticedAt = Math.max(this.#noticedAt ?? 0, createdAt);
+      this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(item));
     return true;
   }
 
@@ -68,8 +77,7 @@ export class BanNotices {
       group.current === null
         ? (joining?.requestedAt || wallNow()) - PAUSE_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
-    if (noticedAt + RESOLUTION_MS > outdatedAt)
-      lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
+    if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
 
   /** Posts a notice if a ban has just shut members out. */
@@ -82,10 +90,14 @@ export class BanNotices {
   }
 
   post(): void {
-    const { groupId, notices } = this.#deps;
+    const { groupId, notices, state } = this.#deps;
     const id = groupId();
     if (id === undefined || monotonicNow() - this.#postedAt < PAUSE_MS) return;
     this.#postedAt = monotonicNow();
-    notices.post(banTagOf(id), secureRandomBytes(NOTICE_BYTES));
+    // An event's own time runs ahead in a burst of posts, so it can't be compared with a letter's.
+    const w = new ByteWriter();
+    w.u53(Math.max(wallNow(), state.data.clock));
+    w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));
+    notices.post(banTagOf(id), w.take());
   }
 }

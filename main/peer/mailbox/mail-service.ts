@@ -377,7 +377,7 @@ export class MailService {
     }
     this.#welcomes.report(this.#subscription.isSynced);
     this.#hasUnapplied = this.#inbox.length > 0;
-    this.#bans.report();
+    if (!this.#hasUnapplied) this.#bans.report();
     if (this.#deps.core.replica === null) {
       this.#joiner?.noteUnanswered(this.#subscription.isSynced);
       return;

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { finalAt, linkOf, until, valueOf } from '../../node/testing/peers.ts';
 import {
   finalTexts,
-  letPass,
   namesAt,
   openedWith,
   type Person,
@@ -77,8 +76,6 @@ test('a browser that has joined by mail neither reads nor writes during a ban, a
   peer = await ada.startAndRead();
   await finalAt(peer, peer.messages.sendMessage('still without'));
   expect(await finalTexts(peer)).not.toContain('from a browser');
-  // Ada has answered the old request with another notice, which only a letter of a later second outdates.
-  letPass(1_000);
   await finalAt(peer, peer.membership.allowBrowsers({ isAllowed: true }));
   await until(async () => expect(await finalTexts(peer)).toContain('from a browser'));
   await quit(peer);
