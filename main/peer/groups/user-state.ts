@@ -39,6 +39,7 @@ export class UserState implements GroupListener {
   readonly devices: OwnDevices;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
+  readonly #log: UserStateOptions['log'];
   readonly #manager: UserStateOptions['manager'];
   readonly #direct: OnDemand<DirectService>;
   readonly #recovery: OnDemand<RecoveryService>;
@@ -55,7 +56,7 @@ export class UserState implements GroupListener {
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => window().selectIfIdle(ref),
     });
-    this.#manager = manager;
+    [this.#log, this.#manager] = [log, manager];
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
       return new DirectService({ ...options, settings, devices });
@@ -87,7 +88,9 @@ export class UserState implements GroupListener {
     const isChat = group.status?.direct !== undefined;
     const notes = [
       this.devices.announceLeaving(group.ref),
-      ...(isChat ? [this.#direct.load().then((direct) => direct.announceLeaving(group))] : []),
+      ...(isChat
+        ? [this.#direct.tryLoad(this.#log).then((direct) => direct?.announceLeaving(group))]
+        : []),
     ];
     await withTimeout(Promise.all(notes), LEAVING_MS);
     if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);
@@ -120,7 +123,7 @@ export class UserState implements GroupListener {
   ): Promise<void> {
     if (service.loaded === null) await this.#afterFirstScreen();
     if (!this.#manager.hasEnded) await untilNeeded?.();
-    if (!this.#manager.hasEnded) (await service.load()).repair();
+    if (!this.#manager.hasEnded) (await service.tryLoad(this.#log))?.repair();
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
@@ -136,7 +139,7 @@ export class UserState implements GroupListener {
     if (refusal === null || link === null) return;
     void this.#manager.drop(group);
     this.devices.onRefused(link, refusal.error);
-    void this.#recovery.load().then((recovery) => recovery.onRefused(link));
+    void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onRefused(link));
   }
 
   onRemoved(ref: GroupRef): void {

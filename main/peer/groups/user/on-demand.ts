@@ -1,6 +1,6 @@
 /** A service whose code is loaded when it is first needed, so that it does not delay the start. */
 import type { Answer, Answers, Args, RequestName } from '../../../../shared/ipc/requests.ts';
-import { lazy } from '../../../../shared/lazy.ts';
+import type { Logger } from '../../logger.ts';
 
 /** The handlers of a request table, each of which loads the service first. */
 export type Forwarded<Table> = {
@@ -8,11 +8,30 @@ export type Forwarded<Table> = {
 };
 
 export class OnDemand<Service> {
-  readonly load: () => Promise<Service>;
   loaded: Service | null = null;
+  readonly #make: () => Promise<Service>;
+  #loading: Promise<Service> | null = null;
 
   constructor(make: () => Promise<Service>) {
-    this.load = lazy(async () => (this.loaded = await make()));
+    this.#make = make;
+  }
+
+  /** Rejects if the code can't be fetched, as in a page whose server has gone. The next call tries again. */
+  async load(): Promise<Service> {
+    try {
+      return (this.loaded = await (this.#loading ??= this.#make()));
+    } catch (error) {
+      this.#loading = null;
+      throw error;
+    }
+  }
+
+  /** For work that no user waits for, and that is triggered again later. Null if the code can't be fetched. */
+  tryLoad(log: Logger): Promise<Service | null> {
+    return this.load().catch((error: unknown) => {
+      log.info('service-not-loaded', { why: String(error) });
+      return null;
+    });
   }
 }
 
