@@ -47,7 +47,7 @@ const view = views.open({
     throw new Error(error.message);
   },
 });
-view.final(commit);
+view.commitTo(commit);
 let isComplete = false;
 while (!isComplete) {
   ({ isComplete } = await view.ask({

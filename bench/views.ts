@@ -65,7 +65,7 @@ function open(views: ViewClient, store: LogStore): Opened {
       throw new Error(error.message);
     },
   });
-  view.final(last);
+  view.commitTo(last);
   const until = (holds: (change: ViewChange) => boolean): Promise<number> =>
     new Promise((resolve) => {
       look = () => {

@@ -85,7 +85,7 @@ const deletedEdits: Case = (size) => {
   );
   const isApplied = (): boolean => applied === log.length;
   return async () => {
-    projector.final(log.length);
+    projector.commitTo(log.length);
     while (!isApplied()) await nextTurn();
     projector.close();
   };

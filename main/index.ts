@@ -25,7 +25,7 @@ import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
 import type { UiCommand } from '../shared/ui-commands.ts';
 import { APP_ID, dataFolder } from './app/app-id.ts';
-import { type CommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
+import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
 import { openLogFile } from './app/diagnostics/log-file.ts';
@@ -132,7 +132,7 @@ if (hasInvite(process.argv)) process.title = 'lockstep';
 start(line);
 
 /** Locks the data folder, or hands over to the instance that holds the lock. */
-function start(line: CommandLine): void {
+function start(line: AppCommandLine): void {
   const root = line.data === null ? dataFolder(app.getPath('userData')) : resolve(line.data);
   let store: SettingsStore;
   try {
@@ -180,7 +180,7 @@ async function exitBeforeReady(code: number): Promise<void> {
 
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
-  { bootstrap, leadAfterMs }: CommandLine,
+  { bootstrap, leadAfterMs }: AppCommandLine,
   around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'room' | 'webRtc'>,
   pages: PhonePages,
 ): typeof openPeer {
@@ -197,7 +197,7 @@ function openerFor(
 }
 
 /** Builds everything and shows the window. */
-function boot(line: CommandLine, root: string, store: SettingsStore, views: ViewClient): void {
+function boot(line: AppCommandLine, root: string, store: SettingsStore, views: ViewClient): void {
   log.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = store.settings().theme;
   setAppLanguage(store.settings().language, app.getLocale(), systemRegion());
@@ -281,7 +281,7 @@ interface MainWindow {
 
 /** Opens the user's groups and starts local discovery. */
 function openGroups(
-  line: CommandLine,
+  line: AppCommandLine,
   store: SettingsStore,
   views: ViewClient,
   window: MainWindow,
@@ -387,7 +387,7 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
 }
 
 /** Null if the app stays out of every mailbox. Nothing is contacted until a group uses the supply. */
-function relaySupplyFor(line: CommandLine, folder: string): RelaySupply | null {
+function relaySupplyFor(line: AppCommandLine, folder: string): RelaySupply | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const allowed = source.kind === 'own' ? source.relays : [];
@@ -436,7 +436,7 @@ function showProgress(window: BrowserWindow, share: number | null): void {
 function createInspectors(
   manager: GroupManager,
   root: string,
-  { lab }: CommandLine,
+  { lab }: AppCommandLine,
 ): InspectorWindows {
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');

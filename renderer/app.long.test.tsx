@@ -214,7 +214,7 @@ test('joining by address reports on the address and mentions no invite', async (
 
 test('joining offers no reminder while this computer is offline', async () => {
   const notice = 'This computer is offline.';
-  const phase = { kind: 'joining', target: 'a.example:1', notice, isHere: true } as const;
+  const phase = { kind: 'joining', target: 'a.example:1', notice, isLocalProblem: true } as const;
   show({ snapshot: snapshot({ phase }) });
   expect((await screen.findByText(notice)).closest('[role=status]')).not.toBeNull();
   expect(screen.queryByRole('button', { name: /^Copy/ })).toBeNull();
@@ -848,7 +848,7 @@ describe('the details panel', () => {
     );
     screen.getByRole('dialog', { name: 'Go on without Ben Okafor and Chiara?' });
     await userEvent.click(screen.getByRole('button', { name: 'Go on' }));
-    fake.answers.snapshot = { ...lone, phase: { ...openPhase(), goneOnBy: keyOf(2) } };
+    fake.answers.snapshot = { ...lone, phase: { ...openPhase(), forkedBy: keyOf(2) } };
     act(() => fake.emit('phase-changed', fake.answers.snapshot.phase));
     await userEvent.click(await screen.findByRole('button', { name: 'Come along' }));
     expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'alone' }, { how: 'along' }]);
@@ -866,7 +866,7 @@ describe('the details panel', () => {
   });
 
   test('a fork by an unknown member is attributed to the group', async () => {
-    const phase = { ...openPhase(), goneOnBy: keyOf(99) };
+    const phase = { ...openPhase(), forkedBy: keyOf(99) };
     show({ snapshot: { ...conversation(), phase } });
     const words = (await screen.findByRole('alert')).textContent ?? '';
     expect(words).toContain('of the group has gone on');
@@ -877,7 +877,7 @@ describe('the details panel', () => {
     ['while this user was away', [peer(2, { connected: false }), peer(3, { connected: false })]],
     ['beside others who are here', [peer(2, { connected: false }), peer(3)]],
   ])('reports that another member has forked %s', async (how, peers) => {
-    const phase = { ...openPhase(), goneOnBy: keyOf(2) };
+    const phase = { ...openPhase(), forkedBy: keyOf(2) };
     const leads = status({ leader: status().id, established: true, peers });
     show({ snapshot: { ...conversation(), phase, status: leads } });
     const words = (await screen.findByRole('alert')).textContent ?? '';
@@ -902,7 +902,7 @@ describe('groups', () => {
   const app = appView({
     groups: [
       groupCard(),
-      groupCard({ ref: 'lab', name: 'Lab', newest, unread: 7, calls: 1 }),
+      groupCard({ ref: 'lab', name: 'Lab', newest, unread: 7, mentions: 1 }),
       groupCard({ ref: 'club', name: 'Club', trouble: 'Its data is damaged', unread: 100 }),
       groupCard({ ref: 'quiet', name: 'Quiet', announced: 'calls', unread: 3 }),
     ],
@@ -1196,7 +1196,7 @@ describe('searching', () => {
     fireEvent.scroll(screen.getByRole('listbox', { name: 'Found' }));
     await screen.findByText('53 found.');
     const news = waitingMessage('a pelican', { author: keyOf(2), n: 61 });
-    act(() => fake.emit('message-ordered', news));
+    act(() => fake.emit('message-provisional', news));
     expect(screen.getByText('54 found.')).toBeDefined();
     const row = textRow(13, { id: news.id, seq: 61, text: 'a pelican' });
     act(() => fake.emit('rows-changed', changeTo(row)));

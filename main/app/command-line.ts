@@ -9,7 +9,7 @@ import { PEER_ID_MAX } from '../../shared/model.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
 import { parseTile, type Tile } from './window/tile.ts';
 
-export interface CommandLine {
+export interface AppCommandLine {
   /** The data root; null for the per-user default. */
   readonly data: string | null;
   readonly id: number | null;
@@ -69,7 +69,7 @@ const OPTIONS = {
  * Parses the arguments after the executable (unpackaged: after the app's folder). Unknown options are ignored, because
  * Chromium and Playwright add their own.
  */
-export function readCommandLine(argv: readonly string[]): CommandLine {
+export function readCommandLine(argv: readonly string[]): AppCommandLine {
   const { values, positionals } = parseArgs({
     args: [...argv],
     strict: false,
@@ -130,7 +130,7 @@ export function readCommandLine(argv: readonly string[]): CommandLine {
 }
 
 /** Whether the command line itself asks to join or to start, so that no form is needed. */
-export function startsOrJoins(line: CommandLine): boolean {
+export function startsOrJoins(line: AppCommandLine): boolean {
   return line.startGroup || line.invite !== null || line.seeds.length > 0;
 }
 

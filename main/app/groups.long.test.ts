@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { GroupRef, Identity, RendererEvent } from '../../shared/ipc/contract.ts';
+import type { GroupRef, PeerProfile, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { JoinFailureCause, SendOutcome } from '../../shared/model.ts';
 import { keyOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
@@ -22,7 +22,7 @@ import type { Correction } from '../../shared/view/changes.ts';
 import { markFolderForDeletion } from '../peer/groups/group-folders.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { NotifiableMessage } from '../peer/groups/notifier.ts';
-import type { GroupRecord } from '../peer/groups/settings-schema.ts';
+import type { GroupSettings } from '../peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
 import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
 import { createGroupFixture, openSession } from '../peer/groups/testing/group-fixture.ts';
@@ -34,10 +34,10 @@ import { readCommandLine } from './command-line.ts';
 import { runStartupAction } from './startup-action.ts';
 
 const log = createLogger({ level: 'silent' });
-const ada: Identity = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
+const ada: PeerProfile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
 const beginning = { ...ada, groupName: 'Lab' };
 const form = { ...ada, seed: '127.0.0.1:6009', invite: '', code: '' };
-const record: GroupRecord = {
+const record: GroupSettings = {
   ...ada,
   ref: 'known',
   group: 'aa',
@@ -110,7 +110,7 @@ function showFirst(...words: readonly string[]): Promise<void> {
 }
 
 /** Starts an app with these stored groups. */
-function know(...records: readonly Partial<GroupRecord>[]): void {
+function know(...records: readonly Partial<GroupSettings>[]): void {
   for (const one of records) store.rememberGroup({ ...record, ...one });
   begin();
 }
@@ -452,7 +452,10 @@ describe('joining', () => {
     expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
     node.tell({ kind: 'error', error: blocked });
-    expect(shown()).toMatchObject({ notice: expect.stringMatching(/offline/), isHere: true });
+    expect(shown()).toMatchObject({
+      notice: expect.stringMatching(/offline/),
+      isLocalProblem: true,
+    });
     node.tell({ kind: 'error', error: { ...noAnswer, about: form.seed } });
     expect(shown()).toMatchObject({ kind: 'joining', notice: expect.any(String), invited });
     expect(shown()).not.toHaveProperty('isHere');
@@ -788,7 +791,7 @@ describe('an open group', () => {
     node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
     await vi.waitFor(() => expect(group?.snapshot().conversation.places).toBe(4));
     await group?.recountUnread();
-    expect(group?.snapshot().unread).toEqual({ count: 2, first: 3, calls: 0 });
+    expect(group?.snapshot().unread).toEqual({ count: 2, first: 3, mentions: 0 });
     expect(unread()).toBe(2);
   });
 
@@ -861,7 +864,7 @@ describe('an open group', () => {
     await vi.waitFor(() => expect(news).toHaveLength(5));
     const calls = news.filter(({ isMention }) => isMention).map(({ text }) => text);
     expect(calls.toSorted()).toEqual(['answered', 'everybody', 'named']);
-    expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, calls: 3 });
+    expect(manager.get(ref)?.card()).toMatchObject({ unread: 5, mentions: 3 });
   });
 
   test('keeps a text in the draft until the peer has accepted it', async () => {

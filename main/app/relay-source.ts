@@ -1,6 +1,6 @@
 /** Decides which mailbox relays this process may offer to its groups, from the command line and the environment. Pure. */
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
-import type { CommandLine } from './command-line.ts';
+import type { AppCommandLine } from './command-line.ts';
 
 export type RelaySource =
   /** The app stays out of every group's mailbox. */
@@ -14,7 +14,7 @@ export type RelaySource =
  * the app out: it must never fall back to the public relays.
  */
 export function relaySourceOf(
-  { mailbox, noMailbox }: Pick<CommandLine, 'mailbox' | 'noMailbox'>,
+  { mailbox, noMailbox }: Pick<AppCommandLine, 'mailbox' | 'noMailbox'>,
   env: Readonly<Record<string, string | undefined>>,
 ): RelaySource {
   if (noMailbox) return { kind: 'none' };

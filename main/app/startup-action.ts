@@ -8,7 +8,7 @@
  */
 import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
-import { startsOrJoins, type CommandLine } from './command-line.ts';
+import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -17,7 +17,7 @@ import { accountName } from '../platform/account-name.ts';
 import type { Prefill } from '../peer/groups/opening/onboarding-defaults.ts';
 
 /** Form values from the command line. */
-export function prefillFrom(line: CommandLine): Prefill {
+export function prefillFrom(line: AppCommandLine): Prefill {
   return {
     ...(line.id === null ? {} : { id: line.id }),
     ...(line.name === null ? {} : { name: line.name }),
@@ -40,13 +40,13 @@ export interface StartupActionOptions {
  */
 export async function runStartupAction(
   options: StartupActionOptions,
-  line: CommandLine,
+  line: AppCommandLine,
 ): Promise<void> {
   await showFirst(options, line);
   void options.manager.openAll();
 }
 
-async function showFirst(options: StartupActionOptions, line: CommandLine): Promise<void> {
+async function showFirst(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
   const { store, manager, windowSession } = options;
   const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
@@ -80,7 +80,7 @@ async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Pr
 /** Starts or joins a group as the command line says, without the form. */
 async function enter(
   windowSession: WindowSession,
-  line: CommandLine,
+  line: AppCommandLine,
 ): Promise<Result<null, FormError>> {
   const proposal = await windowSession.propose();
   // There is no form to ask for a name, so even a generic login name will do.

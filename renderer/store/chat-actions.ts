@@ -16,7 +16,7 @@ export interface ChatActions
   /** Loads the download state of a message's file into {@link ChatState.files}. */
   readonly needFile: (message: MessageId) => void;
   /** Sets the composer's reply or edit target; null for a plain message. */
-  readonly setComposerTarget: (draftTarget: DraftTarget | null) => void;
+  readonly setDraftTarget: (draftTarget: DraftTarget | null) => void;
   /** Starts editing the user's last message, if there is one near the end. */
   readonly editLast: () => void;
   /** Saves the draft text after a short delay, or at once if it is empty. */

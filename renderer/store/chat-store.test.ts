@@ -88,7 +88,7 @@ test('deleting a message cancels its edit', async () => {
     '01900000-0000-7000-8000-000000000001',
     '01900000-0000-7000-8000-000000000002',
   ];
-  actions.setComposerTarget({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
+  actions.setDraftTarget({ kind: 'edit', message, text: 'pin', typed: 'pin 2' });
   void actions.deleteMessage({ message: other });
   expect(store.getState().draftTarget).toMatchObject({ kind: 'edit' });
   void actions.deleteMessage({ message });
@@ -273,7 +273,7 @@ test('the read position is reported when the user looks and sees something new',
   chat.actions.setLooking(true);
   fake.emit('status-changed', status({ commit: 5 }));
   fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
-  fake.emit('message-ordered', waitingMessage('hi', { author: keyOf(2), n: 1 }));
+  fake.emit('message-provisional', waitingMessage('hi', { author: keyOf(2), n: 1 }));
   chat.actions.setLooking(false);
   fake.emit('rows-changed', changeTo(textRow(7, { sentAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
@@ -308,7 +308,7 @@ test('an opening group is not marked read until its conversation has loaded', as
   const fake = createFakeBridge({ snapshot: opening });
   const chat = createChatStore(fake.bridge);
   await settle();
-  const unread = { count: 2, first: 6, calls: 0 };
+  const unread = { count: 2, first: 6, mentions: 0 };
   fake.answers.snapshot = { ...endingWith(7), unread };
   fake.emit('phase-changed', openPhase());
   // The conversation still appears empty.

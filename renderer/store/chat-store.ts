@@ -295,10 +295,10 @@ function createReferences(
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
-): Pick<ChatActions, 'setComposerTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
+): Pick<ChatActions, 'setDraftTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
   const wanted = new Set<MessageId>();
 
-  function setComposerTarget(draftTarget: DraftTarget | null): void {
+  function setDraftTarget(draftTarget: DraftTarget | null): void {
     apply({ kind: 'fields-set', draftTarget });
     saveDraftTarget(draftTarget);
   }
@@ -315,17 +315,17 @@ function createReferences(
   }
 
   return {
-    setComposerTarget,
+    setDraftTarget,
     deleteMessage: (args) => {
       const { draftTarget } = store.getState();
       // Cancel an edit of this message in the composer.
       if (draftTarget?.kind === 'edit' && draftTarget.message === args.message)
-        setComposerTarget(null);
+        setDraftTarget(null);
       return deleteMessage(args);
     },
     editLast: () => {
       const last = lastEditableMessage(store.getState());
-      if (last !== null) setComposerTarget(editOf(last));
+      if (last !== null) setDraftTarget(editOf(last));
     },
     needMessage: (message) => {
       if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));

@@ -32,7 +32,7 @@ function opened(last: number, read: number | null = null): ChatEvent {
   const of = {
     status: status({ commit: last, peers: [peer(2, { commit: last })] }),
     conversation: conversationOf(textRows(1, last)),
-    unread: read === null ? null : { count: last - read, first, calls: 0 },
+    unread: read === null ? null : { count: last - read, first, mentions: 0 },
     draft: 'half a',
   };
   return { kind: 'snapshot-loaded', app: appView(), snapshot: snapshot(of) };
@@ -72,7 +72,7 @@ test('an own message is pending, then provisional, then final, and appears once'
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
-  const ordered = applyEvent(accepted, { kind: 'message-ordered', payload: { ...mine, n: 1 } });
+  const ordered = applyEvent(accepted, { kind: 'message-provisional', payload: { ...mine, n: 1 } });
   expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
   expect(texts(done)).toEqual(['final message 1', 'final hello']);
@@ -129,7 +129,7 @@ describe('the unread divider', () => {
       'a provisional message from another member counts once',
       [
         {
-          kind: 'message-ordered',
+          kind: 'message-provisional',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         final(3, { id: 'y' }),
@@ -141,7 +141,7 @@ describe('the unread divider', () => {
       [
         lookAt,
         {
-          kind: 'message-ordered',
+          kind: 'message-provisional',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         lookAway,
@@ -203,7 +203,7 @@ describe('the unread divider', () => {
     const letter = (id: string, sentAt: number, by = 2) =>
       waitingMessage(id, { author: keyOf(by), id, sentAt });
     const mail = (id: string, sentAt: number, by = 2): ChatEvent => ({
-      kind: 'message-ordered',
+      kind: 'message-provisional',
       payload: letter(id, sentAt, by),
     });
     const [here, away, back] = [
@@ -259,7 +259,7 @@ describe('the unread divider', () => {
       const loaded = snapshot({
         conversation: conversationOf(textRows(1, 9)),
         pending: [letter('a', 1), letter('b', 2)],
-        unread: { count: 0, first: null, calls: 0, pending: ['b'] },
+        unread: { count: 0, first: null, mentions: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
       expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, returning: true });
@@ -278,7 +278,7 @@ describe('the unread divider', () => {
 
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
-    const { attention } = after(opened(0, 0), { kind: 'message-ordered', payload });
+    const { attention } = after(opened(0, 0), { kind: 'message-provisional', payload });
     expect(attention).toMatchObject({ dividerPlace: null, unseen: 0 });
   });
 
@@ -350,7 +350,7 @@ describe('the unread divider', () => {
         opened(9, 9),
         lookAt,
         {
-          kind: 'message-ordered',
+          kind: 'message-provisional',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         final(10, { id: 'y' }),

@@ -176,9 +176,9 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, deliveries: event.payload };
     case 'message-accepted':
       return applyAccepted(state, event.payload);
-    case 'message-ordered':
+    case 'message-provisional':
       return applyOrdered(state, [event.payload]);
-    case 'messages-ordered':
+    case 'messages-provisional':
       return applyOrdered(state, event.payload);
     case 'rows-changed':
       return applyRows(state, event.payload);

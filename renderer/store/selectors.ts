@@ -317,7 +317,7 @@ export function lostVoters(
 ): readonly string[] {
   if (status === null || status.established || status.diverged) return [];
   // Another member has already forked the group.
-  if (phase.kind !== 'open' || phase.goneOnBy !== undefined) return [];
+  if (phase.kind !== 'open' || phase.forkedBy !== undefined) return [];
   const { absent, isQuorum } = viewQuorum(status);
   if (isQuorum) return [];
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
@@ -412,6 +412,6 @@ export function isMuted({ announced, mutedUntil }: GroupCard): boolean {
 export function titleUnreadCount(state: ChatState, group: GroupCard): number {
   if (isMuted(group) || group.isArchived === true) return 0;
   const unread = unreadIn(state, group);
-  const counted = group.announced === 'calls' ? Math.min(unread, group.calls) : unread;
+  const counted = group.announced === 'calls' ? Math.min(unread, group.mentions) : unread;
   return Math.max(counted, Number(group.isMarkedUnread === true));
 }

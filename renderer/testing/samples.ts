@@ -203,7 +203,7 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
     trouble: null,
     newest: null,
     unread: 0,
-    calls: 0,
+    mentions: 0,
     announced: null,
     friends: null,
     joinedAt: 1,

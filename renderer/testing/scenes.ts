@@ -463,7 +463,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   },
   lost: () => talk(1234, { status: status(alone) }),
   'gone-on': () =>
-    talk(1234, { status: status(alone), phase: { ...openPhase(), goneOnBy: keyOf(2) } }),
+    talk(1234, { status: status(alone), phase: { ...openPhase(), forkedBy: keyOf(2) } }),
   removed: () => {
     const self = { ...member(1), voter: true, removed: true, removedBy: keyOf(2) } as const;
     const others = [2, 3].map((id) => ({ ...member(id), voter: true }));

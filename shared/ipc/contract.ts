@@ -52,7 +52,7 @@ export interface FormError {
 }
 
 /** This peer's id and name in a group, and where it listens. */
-export interface Identity {
+export interface PeerProfile {
   readonly id: PeerId;
   readonly name: string;
   readonly host: string;
@@ -60,7 +60,7 @@ export interface Identity {
 }
 
 /** The fields that starting and joining have in common. */
-export interface NewIdentity extends Omit<Identity, 'id'> {
+export interface NewIdentity extends Omit<PeerProfile, 'id'> {
   /** Null: the app picks one. */
   readonly id: PeerId | null;
 }
@@ -121,7 +121,7 @@ export interface GroupCard {
   /** The number of unread messages. For the selected group the renderer's own count is more current. */
   readonly unread: number;
   /** The number of unread messages that mention or reply to the user. */
-  readonly calls: number;
+  readonly mentions: number;
   /** The group's notification level; null for the global setting. */
   readonly announced: NotificationLevel | null;
   /** The end of a timed mute, milliseconds since 1970; absent once it is over. */
@@ -306,7 +306,7 @@ export type GroupPhase =
       /** Why dialling that address failed; absent until a failure is known. */
       readonly deadEnd?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
-      readonly isHere?: true;
+      readonly isLocalProblem?: true;
       /**
        * The join request goes by mail. Once a relay has it, the peer is `checking` for a welcome, and `posted` if there is none;
        * `refused` if its invite has ended. There is no `notice` then.
@@ -315,14 +315,14 @@ export type GroupPhase =
     }
   | {
       readonly kind: 'open';
-      readonly self: Identity;
+      readonly self: PeerProfile;
       /** This device's public key. */
       readonly key: PeerKey;
       /** The user, if this is a linked device. */
       readonly person?: PersonKey;
       readonly group: string;
       /** The member who has forked the group without this peer, which may follow the fork. */
-      readonly goneOnBy?: PersonKey;
+      readonly forkedBy?: PersonKey;
     }
   | { readonly kind: 'ended'; readonly error: PeerError | null };
 
@@ -334,8 +334,8 @@ export function leadsToWrongHost(deadEnd: JoinFailureCause | undefined): boolean
 }
 
 /** Whether an invite is for a different network than this computer's. */
-export function isForOtherNetwork({ deadEnd, invited, isHere }: JoiningPhase): boolean {
-  return invited !== undefined && isHere !== true && leadsToWrongHost(deadEnd);
+export function isForOtherNetwork({ deadEnd, invited, isLocalProblem }: JoiningPhase): boolean {
+  return invited !== undefined && isLocalProblem !== true && leadsToWrongHost(deadEnd);
 }
 
 /** Whether only another invite can help. */
@@ -344,8 +344,8 @@ export function needsInvitation(phase: JoiningPhase): boolean {
 }
 
 /** Whether joining is blocked by something other than all members being offline. */
-export function isStuck({ deadEnd = 'silent', isHere }: JoiningPhase): boolean {
-  return isHere === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
+export function isStuck({ deadEnd = 'silent', isLocalProblem }: JoiningPhase): boolean {
+  return isLocalProblem === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
 }
 
 /** The end of a conversation's final part, with some of its rows. */
@@ -370,7 +370,7 @@ export interface Unread {
   /** The position of the first unread message; null if there is none. */
   readonly first: Place | null;
   /** The number of unread messages that mention or reply to the user. */
-  readonly calls: number;
+  readonly mentions: number;
   /** The unread pending messages, which the other fields leave out. Absent if there are none. */
   readonly pending?: readonly MessageId[];
 }
@@ -581,9 +581,9 @@ interface GroupEvents {
   'phase-changed': GroupPhase;
   /** Own message stored; shown as pending at once. */
   'message-accepted': PendingMessage;
-  'message-ordered': PendingMessage;
-  /** Adjacent `message-ordered` events of one frame. */
-  'messages-ordered': readonly PendingMessage[];
+  'message-provisional': PendingMessage;
+  /** Adjacent `message-provisional` events of one frame. */
+  'messages-provisional': readonly PendingMessage[];
   'rows-changed': RowsChange;
   'status-changed': PeerStatus;
   'presence-changed': PresenceView;

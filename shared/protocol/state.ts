@@ -32,7 +32,7 @@ import {
   type Seq,
   compareEpochs,
 } from './types.ts';
-import type { MailState } from './replication/mail.ts';
+import type { ReplicaMailState } from './replication/mail.ts';
 import { MissingMessages } from './replication/missing-messages.ts';
 
 /** Timeouts grow at most 16-fold: by default 24 s for a batch of 192 KiB, enough for a poor mobile connection. */
@@ -116,7 +116,7 @@ export class ReplicaState {
   /** membership.ts: the id, key, name and address of this peer. */
   readonly self: Member;
 
-  readonly mail: ReadonlyPart<MailState>;
+  readonly mail: ReadonlyPart<ReplicaMailState>;
   readonly membership: ReadonlyPart<MembershipState>;
   readonly candidacy: ReadonlyPart<Candidacy> = {
     campaignAt: null,

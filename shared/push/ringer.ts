@@ -56,7 +56,7 @@ export type Alert = {
 export type TextAlert = Extract<Alert, { kind: 'text' }>;
 
 /** Another device with a subscription, at one moment. */
-export interface Subscriber {
+export interface PushSubscriber {
   readonly key: PeerKey;
   readonly person: PersonKey;
   readonly subscription: Subscription;
@@ -73,7 +73,7 @@ export interface Subscriber {
 export type RingDuty = 'none' | 'own' | 'shared';
 
 export interface Ring {
-  readonly subscriber: Subscriber;
+  readonly subscriber: PushSubscriber;
   /** The newest mention, or else the newest alert. */
   readonly shown: Alert;
   readonly alerts: readonly Alert[];
@@ -100,12 +100,12 @@ interface OwnClaim {
   readonly served: Set<PeerKey>;
 }
 
-function isMention(alert: Alert, { person }: Subscriber): boolean {
+function isMention(alert: Alert, { person }: PushSubscriber): boolean {
   return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
 }
 
 /** The alerts that the reader's choices let through, and that are news to the reader. */
-function wantedBy(subscriber: Subscriber, alerts: readonly Alert[], wall: number): Alert[] {
+function wantedBy(subscriber: PushSubscriber, alerts: readonly Alert[], wall: number): Alert[] {
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
   return alerts.filter((alert) => {
@@ -117,7 +117,7 @@ function wantedBy(subscriber: Subscriber, alerts: readonly Alert[], wall: number
 
 export class Ringer {
   readonly #ledger: ClaimLedger<TextAlert>;
-  readonly #subscribers: () => readonly Subscriber[];
+  readonly #subscribers: () => readonly PushSubscriber[];
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
   readonly #sent = new WeakSet<Alert>();
@@ -127,7 +127,7 @@ export class Ringer {
   readonly #batches = new Map<string, Batch>();
 
   /** Changes `state` in place, which the host persists. */
-  constructor(state: RingState, subscribers: () => readonly Subscriber[]) {
+  constructor(state: RingState, subscribers: () => readonly PushSubscriber[]) {
     this.#ledger = new ClaimLedger(state);
     this.#subscribers = subscribers;
   }
@@ -192,7 +192,7 @@ export class Ringer {
     const subscribers = this.#rungBy('claimant');
     // Decided now: two letters that cross must not throttle each other.
     const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
-    const ringsNow = (one: Subscriber): boolean =>
+    const ringsNow = (one: PushSubscriber): boolean =>
       !one.isConnected &&
       wantedBy(one, texts, now.wall).some((text) => isMention(text, one) || !throttled.has(one));
     const claimed = texts.map(({ id }) => shortIdOf(id));
@@ -296,7 +296,7 @@ export class Ringer {
     }
   }
 
-  #rungBy(ringer: Subscriber['rungBy']): readonly Subscriber[] {
+  #rungBy(ringer: PushSubscriber['rungBy']): readonly PushSubscriber[] {
     return this.#subscribers().filter(({ rungBy }) => rungBy === ringer);
   }
 

@@ -229,8 +229,8 @@ export function pendingMessageOf(
 /** Decodes a message body without checking its signature. */
 export function payloadOf(bytes: Uint8Array): Payload {
   const payload = decodePayload(bytes);
-  const isRead = payload.kind !== 'unknown' && payload.kind !== 'erased';
-  return isRead || !(isControlRecord(bytes) || isAmendment(bytes)) ? payload : VOID;
+  const isDecoded = payload.kind !== 'unknown' && payload.kind !== 'erased';
+  return isDecoded || !(isControlRecord(bytes) || isAmendment(bytes)) ? payload : VOID;
 }
 
 function decodePayload(bytes: Uint8Array): Payload {

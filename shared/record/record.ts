@@ -156,7 +156,7 @@ const newBytes: Allocate = (length) => new Uint8Array(length);
 /** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
 const digestInput = new Uint8Array(73 + DIGEST_BYTES);
 const digestInputView = new DataView(digestInput.buffer);
-/** The last field of `digested`, so that the content digest is written in place. */
+/** The last field of `digestInput`, so that the content digest is written in place. */
 const contentHash = digestInput.subarray(73);
 /** For {@link digestOf}. */
 const lastDigest = new Uint8Array(DIGEST_BYTES);

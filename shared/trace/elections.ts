@@ -3,7 +3,7 @@ import type { PeerId } from '../model.ts';
 import type { Journey } from './journeys.ts';
 import type { NarrativeItem } from './narrative.ts';
 
-export interface Election {
+export interface TracedElection {
   /** Time of the cause or, without a cause, of the first candidacy. */
   readonly from: number;
   /** When a leader emerged. */
@@ -37,8 +37,8 @@ export function electionsIn(
     journeys,
   }: { readonly story: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
   until: number,
-): readonly Election[] {
-  const elections: Election[] = [];
+): readonly TracedElection[] {
+  const elections: TracedElection[] = [];
   let open = begin();
   for (const item of story) {
     if (item.at > until) break;
@@ -48,7 +48,7 @@ export function electionsIn(
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
     // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
-    if (isSame) open = joined(elections.pop() as Election, open);
+    if (isSame) open = joined(elections.pop() as TracedElection, open);
     const cause = causeOf(open.causes);
     const { at } = item;
     const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
@@ -61,7 +61,10 @@ export function electionsIn(
 }
 
 /** Merges later events into an election that had only produced a provisional leader. */
-function joined({ cause, heldBack, from, stood }: Election, more: OpenElection): OpenElection {
+function joined(
+  { cause, heldBack, from, stood }: TracedElection,
+  more: OpenElection,
+): OpenElection {
   return {
     causes: cause === null ? [] : [cause],
     stoodAt: from,
@@ -104,7 +107,7 @@ function causeOf(causes: readonly NarrativeItem[]): NarrativeItem | null {
   return causes.findLast(({ kind }) => kind !== 'silence') ?? causes[0] ?? null;
 }
 
-type End = Pick<Election, 'winner' | 'promisedBy' | 'established'>;
+type End = Pick<TracedElection, 'winner' | 'promisedBy' | 'established'>;
 
 /** Detects the end of an election: the leader has changed. */
 function endOf(item: NarrativeItem, before: PeerId | null): End | null {

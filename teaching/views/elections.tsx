@@ -3,7 +3,7 @@
  */
 import './elections.css';
 import { type ReactNode, useMemo } from 'react';
-import { type Election, electionsIn } from '../../shared/trace/elections.ts';
+import { type TracedElection, electionsIn } from '../../shared/trace/elections.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
 import { type TraceTimeline, lastStop } from '../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../shared/trace/narrative.ts';
@@ -50,7 +50,7 @@ export function ElectionsPanel(props: {
 }
 
 function Course(props: {
-  readonly election: Election;
+  readonly election: TracedElection;
   readonly at: number;
   readonly nameOf: NameOf;
 }) {
@@ -86,7 +86,7 @@ function Line(props: { readonly name: string; readonly children: ReactNode }) {
   );
 }
 
-function fateOf({ seq, steps, text }: Journey, election: Election, at: number): string {
+function fateOf({ seq, steps, text }: Journey, election: TracedElection, at: number): string {
   const final = steps.find(({ kind }) => kind === 'final');
   if (final === undefined || final.at > at) return texts.elections.open(text);
   return texts.elections.final(text, seq ?? 0, final.at - election.at);

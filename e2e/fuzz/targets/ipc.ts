@@ -7,7 +7,7 @@ import type { WebContents } from 'electron';
 import { register } from 'node:module';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import type { PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
-import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
+import type { GroupSettings, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
 import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import {
   fakeListsAndTopics,
@@ -68,7 +68,7 @@ const [link = ''] = validLinks;
 const root = scratchFolder();
 
 const identity = { id: 3, name: 'Ann', host: '127.0.0.1', port: 6003 };
-const known: GroupRecord = {
+const known: GroupSettings = {
   ...identity,
   ref: 'known',
   group: 'bb',

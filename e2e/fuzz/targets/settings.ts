@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
-import type { GroupRecord, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
+import type { GroupSettings, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import {
@@ -28,7 +28,7 @@ const log = createLogger({ level: 'silent' });
 const GO_ON_ONE_IN = 16;
 const screen = { x: 0, y: 0, width: 1920, height: 1080 };
 
-function record(id: number, ref: string): GroupRecord {
+function record(id: number, ref: string): GroupSettings {
   const self = { id, name: 'Ada', host: '0.0.0.0', port: 6000 + id };
   const seen = {
     openedAt: id,

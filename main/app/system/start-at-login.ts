@@ -9,7 +9,7 @@ import { app } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import type { Logger } from '../../peer/logger.ts';
-import type { CommandLine } from '../command-line.ts';
+import type { AppCommandLine } from '../command-line.ts';
 
 const withoutWindow = '--hidden';
 
@@ -70,7 +70,7 @@ function changeEntry(log: Logger, change: (file: string) => void): void {
 }
 
 /** Whether the app was started at login. macOS passes no arguments, but reports the reason for the launch. */
-export function isStartedAtLogin({ hidden }: Pick<CommandLine, 'hidden'>): boolean {
+export function isStartedAtLogin({ hidden }: Pick<AppCommandLine, 'hidden'>): boolean {
   if (process.platform !== 'darwin') return hidden;
   return hidden || app.getLoginItemSettings().wasOpenedAtLogin;
 }

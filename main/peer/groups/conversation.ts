@@ -34,7 +34,7 @@ import { orderPending, type PendingOrder } from '../../../shared/view/pending-or
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import type { Answered, TopicChange, ViewChange } from '../view/view-messages.ts';
+import type { SentElsewhere, TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
 import { Alarm } from '../clock.ts';
 
@@ -86,9 +86,9 @@ export interface ConversationOptions extends Omit<ViewOptions, 'onChange'> {
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The newest final text that the user has written on another device. */
-  readonly answer?: () => Answered | undefined;
+  readonly answer?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */
-  readonly isAnswer?: (message: PendingMessage) => boolean;
+  readonly isSentElsewhere?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
   readonly activeAt?: number | undefined;
   /** The sequence number of the user's admission; null until that is final. */
@@ -153,7 +153,7 @@ export class Conversation {
   /** Messages that the user read while they were pending. They stay read when they become final. */
   #readPending = new Set<MessageId>();
   #hasViewed: boolean;
-  #unread: Unread = { count: 0, first: null, calls: 0 };
+  #unread: Unread = { count: 0, first: null, mentions: 0 };
   /** The unread messages of the selected topic; null in the all-topics view. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
@@ -194,7 +194,7 @@ export class Conversation {
     this.#readPending = new Set(read.map(({ id }) => id));
     for (const message of pending) this.#pending.set(message.id, this.#arrived(message));
     this.#ordered = null;
-    this.#view.final(commit);
+    this.#view.commitTo(commit);
     this.#erase(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
@@ -219,7 +219,7 @@ export class Conversation {
     const last = entries.at(-1);
     if (last === undefined) return;
     if (this.#options.isBehind()) this.#missedTo = last.seq;
-    this.#view.final(last.seq);
+    this.#view.commitTo(last.seq);
   }
 
   /**
@@ -339,14 +339,14 @@ export class Conversation {
   }
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
-  get unreadCount(): Pick<Unread, 'count' | 'calls'> {
+  get unreadCount(): Pick<Unread, 'count' | 'mentions'> {
     const { muted } = this.#options.topicReadState();
     const pending = this.#unreadPending.filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
-    const calls = pending.filter(({ id }) => this.#mentions.has(id));
-    const { count, calls: finalCalls } = this.#unread;
-    return { count: count + pending.length, calls: finalCalls + calls.length };
+    const mentions = pending.filter(({ id }) => this.#mentions.has(id));
+    const { count, mentions: finalMentions } = this.#unread;
+    return { count: count + pending.length, mentions: finalMentions + mentions.length };
   }
 
   /** The number of unread messages, final or pending, in each topic that has any. */
@@ -358,7 +358,7 @@ export class Conversation {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
-    const [{ self }, answeredAt] = [this.#options, this.#pendingAnswer?.sentAt ?? -Infinity];
+    const [{ self }, answeredAt] = [this.#options, this.#pendingSentElsewhere?.sentAt ?? -Infinity];
     return this.#folded.rows.filter(
       (row) =>
         row.sentAt > answeredAt &&
@@ -370,9 +370,9 @@ export class Conversation {
   }
 
   /** The user's newest pending text from another device. It stands after all final messages. */
-  get #pendingAnswer(): Answered | undefined {
-    const { isAnswer } = this.#options;
-    const text = isAnswer && this.pending.findLast(isAnswer);
+  get #pendingSentElsewhere(): SentElsewhere | undefined {
+    const { isSentElsewhere } = this.#options;
+    const text = isSentElsewhere && this.pending.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
 
@@ -427,7 +427,7 @@ export class Conversation {
     const { topics, ...readState } = this.#options.topicReadState();
     const query = {
       after: this.#newAfter,
-      answer: this.#pendingAnswer ?? this.#options.answer?.(),
+      answer: this.#pendingSentElsewhere ?? this.#options.answer?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(
@@ -507,7 +507,17 @@ export class Conversation {
     return known?.author ?? null;
   }
 
-  #onChange({ end, isFresh, newest, places, rows, seq, shown, skipped, turns }: ViewChange): void {
+  #onChange({
+    end,
+    isFresh,
+    newest,
+    places,
+    rows,
+    seq,
+    shown,
+    skipped,
+    listNotices,
+  }: ViewChange): void {
     const settled = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
     for (const id of settled) {
       this.#unprojected.delete(id);
@@ -531,7 +541,7 @@ export class Conversation {
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.#newAfter };
     this.#options.onRowsChanged({ ...update, settled, ...marks });
-    for (const notice of turns) this.#options.onListNotice(notice);
+    for (const notice of listNotices) this.#options.onListNotice(notice);
     this.#countSoon();
     this.#onRead();
   }

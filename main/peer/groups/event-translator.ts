@@ -14,7 +14,7 @@ import type { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle } from './peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
 import type { ReadState } from './read-state.ts';
-import type { GroupRecord } from './settings-schema.ts';
+import type { GroupSettings } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 
 export interface EventTranslatorOptions {
@@ -48,15 +48,15 @@ export class EventTranslator {
     this.#options = options;
   }
 
-  get #record(): GroupRecord | null {
+  get #stored(): GroupSettings | null {
     return this.#options.store.group(this.#group.ref);
   }
 
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
     const answer = this.#group.readMarkSync.lastAnswerIn(entries);
     if (answer !== undefined) {
-      this.#group.readState.noteAnswer(answer);
-      this.#group.readMarkSync.onAnswer();
+      this.#group.readState.noteSentElsewhere(answer);
+      this.#group.readMarkSync.onSentElsewhere();
     }
     conversation?.addFinal(entries);
     this.#noteAuthors(entries);
@@ -92,12 +92,13 @@ export class EventTranslator {
       this.#noteOrdered({ ids: [id] });
     const message = this.#group.conversation?.addPending(event.message) ?? null;
     if (this.#group.phase.kind !== 'open' || message === null) return;
-    if (this.#group.readMarkSync.isAnswer(message)) this.#group.readMarkSync.onAnswer();
-    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-ordered';
+    if (this.#group.readMarkSync.isSentElsewhere(message))
+      this.#group.readMarkSync.onSentElsewhere();
+    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-provisional';
     this.#options.emit({ kind, payload: message });
     if (event.kind === 'accepted' && message.said.kind === 'text') this.#group.marks.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = message.said.kind === 'text' && message.sentAt > (this.#record?.activeAt ?? 0);
+    const isNewest = message.said.kind === 'text' && message.sentAt > (this.#stored?.activeAt ?? 0);
     this.onActivity(isNewest ? message : null);
   }
 
@@ -122,11 +123,11 @@ export class EventTranslator {
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {
     const summary = newestMessageOf(line, this.#group.lastStatus);
-    const record = this.#record;
-    if (summary === null || record === null) return;
+    const stored = this.#stored;
+    if (summary === null || stored === null) return;
     this.#group.marks.onReceived({ isMention });
     this.#options.notifier.onMessage({
-      ...notificationFieldsOf(record),
+      ...notificationFieldsOf(stored),
       message,
       author: summary.author,
       by: line.author,
@@ -139,8 +140,8 @@ export class EventTranslator {
   }
 
   onListNotice(notice: ListNotice): void {
-    const record = this.#record;
-    if (record !== null) this.#options.notifier.onListNotice(notificationFieldsOf(record), notice);
+    const stored = this.#stored;
+    if (stored !== null) this.#options.notifier.onListNotice(notificationFieldsOf(stored), notice);
     this.#options.emit({ kind: 'list-turned', payload: notice });
   }
 
@@ -154,9 +155,9 @@ export class EventTranslator {
 
 /** A group's fields in a notification. */
 function notificationFieldsOf(
-  record: GroupRecord,
+  stored: GroupSettings,
 ): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
-  const { ref, title } = record;
-  const announced = notificationLevelAt(record, Date.now());
+  const { ref, title } = stored;
+  const announced = notificationLevelAt(stored, Date.now());
   return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
 }

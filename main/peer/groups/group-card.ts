@@ -17,7 +17,7 @@ import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
 import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
-import type { GroupRecord } from './settings-schema.ts';
+import type { GroupSettings } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
 const namedMax = 3;
@@ -26,7 +26,7 @@ export interface CardSource {
   readonly ref: GroupRef;
   readonly phase: GroupPhase;
   /** Null until the group has been open once. */
-  readonly record: GroupRecord | null;
+  readonly stored: GroupSettings | null;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
   /** The invite link being joined with; empty without one. */
@@ -41,39 +41,39 @@ export interface CardSource {
 
 /** The card without its draft state, which belongs to a window. */
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
-  const { conversation, error, invite, phase, record, ref, status } = source;
+  const { conversation, error, invite, phase, stored, ref, status } = source;
   const title =
-    (status === null ? null : groupTitleOf(status)) ?? record?.title ?? inviteGroupName(invite);
-  const diverged = status?.diverged === true || record?.diverged === true;
-  const { calls, count } = conversation?.unreadCount ?? { calls: 0, count: 0 };
+    (status === null ? null : groupTitleOf(status)) ?? stored?.title ?? inviteGroupName(invite);
+  const diverged = status?.diverged === true || stored?.diverged === true;
+  const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
   return {
     ref,
-    group: record?.group ?? inviteGroupId(invite) ?? '',
+    group: stored?.group ?? inviteGroupId(invite) ?? '',
     name: title === '' ? t.words.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,
     ...(status?.direct !== undefined && {
       isDirect: true,
-      colours: record?.colours ?? coloursIn(status),
+      colours: stored?.colours ?? coloursIn(status),
     }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,
-    calls,
+    mentions,
     ...(status?.topics && {
-      topics: { unread: conversation?.unreadIn ?? {}, muted: record?.muted ?? [] },
+      topics: { unread: conversation?.unreadIn ?? {}, muted: stored?.muted ?? [] },
     }),
-    announced: record?.announced ?? null,
-    ...(record !== null && isMutedForNow(record, source.now) && { mutedUntil: record.mutedUntil }),
-    ...(record?.pinnedAt !== undefined && { isPinned: true }),
-    ...(record?.isArchived === true && { isArchived: true }),
-    ...(record?.isMarkedUnread === true && { isMarkedUnread: true }),
-    friends: record?.friends ?? null,
+    announced: stored?.announced ?? null,
+    ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
+    ...(stored?.pinnedAt !== undefined && { isPinned: true }),
+    ...(stored?.isArchived === true && { isArchived: true }),
+    ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
+    friends: stored?.friends ?? null,
     ...(source.canUseMailbox && {
-      mailbox: record?.isMailboxDecided === true ? 'decided' : 'undecided',
+      mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',
     }),
-    joinedAt: record?.joinedAt ?? Number.MAX_SAFE_INTEGER,
+    joinedAt: stored?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
 }
 

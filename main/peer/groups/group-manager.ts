@@ -16,7 +16,7 @@ import {
   resumeJoinParams,
 } from './opening/opening.ts';
 import { compareInList } from './overview/group-marks.ts';
-import type { GroupRecord, JoinRecord } from './settings-schema.ts';
+import type { GroupSettings, StoredJoin } from './settings-schema.ts';
 import type { UnreplicatedCounts } from './unreplicated.ts';
 
 /** Receives the events of all groups; each window has one. */
@@ -126,7 +126,7 @@ export class GroupManager {
     const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
-      for (const record of waiting) await this.#openIdle(record.ref, reopenParams(record));
+      for (const stored of waiting) await this.#openIdle(stored.ref, reopenParams(stored));
     };
     await Promise.all(Array.from({ length: opensAtOnce }, openNext));
     for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
@@ -165,7 +165,7 @@ export class GroupManager {
    * Restarts a pending join with another invite; null unless the group is still joining. The peer keeps its key: its
    * first join request may still be in the mailbox, and a second key would admit the user twice.
    */
-  renewJoin(join: JoinRecord): Promise<Result<null, FormError>> | null {
+  renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
     const group = this.get(join.ref);
     if (group?.phase.kind !== 'joining') return null;
     return group.opener.leave().then(() => {
@@ -180,7 +180,7 @@ export class GroupManager {
     const id = inviteGroupId(invite);
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
-    const isFor = ({ group, ref }: GroupRecord): boolean =>
+    const isFor = ({ group, ref }: GroupSettings): boolean =>
       group === id || this.get(ref)?.groupId === id;
     const known = this.#options.store
       .groups()

@@ -49,7 +49,7 @@ import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReadState } from './read-state.ts';
-import type { GroupRecord } from './settings-schema.ts';
+import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { UserCommands } from './user-commands.ts';
@@ -114,10 +114,10 @@ export class GroupSession implements GroupAnswers {
     this.readMarkSync = this.#createReadMarkSync();
     this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
-      readTo: () => this.#record()?.readTo ?? 0,
+      readTo: () => this.#stored()?.readTo ?? 0,
       show: (presence) => this.#openPeer()?.sendPresence(presence),
       changed: () => this.#emitPresence(),
-      known: this.#record()?.people ?? {},
+      known: this.#stored()?.people ?? {},
       remember: (people) => options.store.updateGroupLater(ref, { people }),
     });
     this.traceSharing = new TraceSharing({
@@ -188,7 +188,7 @@ export class GroupSession implements GroupAnswers {
     if (status === undefined || conversation === null) return 0;
     if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
     const { allTopics, pending } = conversation;
-    const people = Object.values(this.#record()?.people ?? {});
+    const people = Object.values(this.#stored()?.people ?? {});
     return countUnreplicated({ status, pending, rows: allTopics.rows, people });
   }
 
@@ -206,14 +206,14 @@ export class GroupSession implements GroupAnswers {
     const isRemoved = this.#status !== null && ownMemberOf(this.#status)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isRemoved || this.#record()?.diverged === true;
+    return isRefused || isRemoved || this.#stored()?.diverged === true;
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      record: this.#record(),
+      stored: this.#stored(),
       status: this.#status,
       conversation: this.conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
@@ -241,7 +241,7 @@ export class GroupSession implements GroupAnswers {
       pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
-      compared: this.#record()?.compared ?? [],
+      compared: this.#stored()?.compared ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread ?? null,
     };
@@ -301,7 +301,7 @@ export class GroupSession implements GroupAnswers {
 
   /** Marks a direct chat's partner as departed if a note has said so. The chat's own log may lack the departure. */
   withKnownDeparture(status: PeerStatus): PeerStatus {
-    if (this.#record()?.hasPartnerLeft !== true) return status;
+    if (this.#stored()?.hasPartnerLeft !== true) return status;
     const own = devicesOf(selfOf(status), status.members);
     const members = status.members.map((member) =>
       own.includes(member) ? member : { ...member, departed: true as const },
@@ -310,17 +310,17 @@ export class GroupSession implements GroupAnswers {
   }
 
   setColours(colours: ChatColours): void {
-    if (isDeepEqual(colours, this.#record()?.colours)) return;
+    if (isDeepEqual(colours, this.#stored()?.colours)) return;
     this.#options.store.updateGroupLater(this.ref, { colours });
     this.#options.changed();
   }
 
   #topicReadState(): TopicReadState {
-    const { muted = [], readIn = {} } = this.#record() ?? {};
+    const { muted = [], readIn = {} } = this.#stored() ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
   }
 
-  #record(): GroupRecord | null {
+  #stored(): GroupSettings | null {
     return this.#options.store.group(this.ref);
   }
 
@@ -342,7 +342,7 @@ export class GroupSession implements GroupAnswers {
     return new ReadMarkSync({
       lastStatus: () => this.#status,
       pollStatus: () => this.peer?.status(),
-      readTo: () => this.#record()?.readTo ?? 0,
+      readTo: () => this.#stored()?.readTo ?? 0,
       send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
@@ -356,7 +356,7 @@ export class GroupSession implements GroupAnswers {
     const { notifier, changed, store, log, openPeerHandle, refused, site, emit } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
-      readHere: () => this.#record()?.readTo ?? 0,
+      readHere: () => this.#stored()?.readTo ?? 0,
       seen: (who: PeerKey, frame: Presence) => {
         if (frame.kind === 'has-read') this.readMarkSync.onReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
@@ -449,7 +449,7 @@ export class GroupSession implements GroupAnswers {
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
   #clocksOf(node: Peer): Clocks {
     const { ahead, now } = node.clocks;
-    const known = Object.entries({ ...this.#record()?.clocks, ...ahead });
+    const known = Object.entries({ ...this.#stored()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));
     this.#options.store.updateGroupLater(this.ref, { clocks });
     return { now, ahead: Object.fromEntries(known) };
@@ -467,13 +467,13 @@ export class GroupSession implements GroupAnswers {
       folder: store.folderOf(this.ref),
       wasTruncated: attempt.opening.fork !== undefined,
       commit: peer.status().commit,
-      readTo: this.#record()?.readTo ?? null,
+      readTo: this.#stored()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
-      readPending: this.#record()?.readPending,
-      answer: () => this.#record()?.answer,
-      isAnswer: (message) => this.readMarkSync.isAnswer(message),
-      activeAt: this.#record()?.activeAt,
-      joinedAt: () => this.#record()?.joinedAt ?? Date.now(),
+      readPending: this.#stored()?.readPending,
+      answer: () => this.#stored()?.answer,
+      isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
+      activeAt: this.#stored()?.activeAt,
+      joinedAt: () => this.#stored()?.joinedAt ?? Date.now(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
       personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),
       isBehind: () => this.#isBehind,

@@ -91,7 +91,7 @@ export class ReadMarkSync {
   }
 
   /** Whether the user has written this pending text on another device. */
-  isAnswer({ author, device = author, said }: PendingMessage): boolean {
+  isSentElsewhere({ author, device = author, said }: PendingMessage): boolean {
     const status = this.#options.lastStatus();
     const isOwn = status !== null && author === selfOf(status);
     return (
@@ -112,7 +112,7 @@ export class ReadMarkSync {
   }
 
   /** The user has written a text on another device. */
-  onAnswer(): void {
+  onSentElsewhere(): void {
     this.#isSilencing = true;
   }
 

@@ -6,13 +6,13 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
-import type { GroupRecord } from './settings-schema.ts';
+import type { GroupSettings } from './settings-schema.ts';
 import type { GroupChange, SettingsStore } from './settings-store.ts';
 import { isDeepEqual } from '../deep-equal.ts';
-import type { Answered } from '../view/view-messages.ts';
+import type { SentElsewhere } from '../view/view-messages.ts';
 
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
-export type ReadMarks = Pick<GroupRecord, 'readIn' | 'readPending'> & { readonly readTo: Seq };
+export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
 
 export interface ReadStateOptions {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'updateGroupLater'>;
@@ -53,10 +53,10 @@ export class ReadState implements ReadStateAnswers {
       return null;
     }
     this.#conversation?.markRead(seq);
-    const readTo = Math.max(seq, this.#record()?.readTo ?? 0);
+    const readTo = Math.max(seq, this.#stored()?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
     for (const { author, id } of this.#conversation?.pending ?? []) newest.set(author, id);
-    const known = this.#record()?.readPending;
+    const known = this.#stored()?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
     this.#save({ readTo, ...((readPending ?? known) && { readPending }) });
     this.#options.onRead();
@@ -65,12 +65,12 @@ export class ReadState implements ReadStateAnswers {
 
   /** Merges the read marks of another of the user's devices; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
-    const record = this.#record();
-    if (record === null) return false;
+    const stored = this.#stored();
+    if (stored === null) return false;
     const known = {
-      readTo: record.readTo ?? 0,
-      readIn: record.readIn ?? {},
-      readPending: record.readPending ?? {},
+      readTo: stored.readTo ?? 0,
+      readIn: stored.readIn ?? {},
+      readPending: stored.readPending ?? {},
     };
     const raised = {
       readTo: Math.max(known.readTo, marks.readTo),
@@ -87,7 +87,7 @@ export class ReadState implements ReadStateAnswers {
    * Records the user's newest text from another device. Unlike a read mark it is not synced: that device may have been
    * offline, and only it knows which messages it has shown.
    */
-  noteAnswer({ sentAt, seq }: Answered): void {
+  noteSentElsewhere({ sentAt, seq }: SentElsewhere): void {
     this.#save({ answer: { sentAt, seq } });
   }
 
@@ -95,7 +95,7 @@ export class ReadState implements ReadStateAnswers {
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
     const conversation = this.#conversation;
     if (conversation === null) return;
-    this.#save({ readIn: { ...this.#record()?.readIn, [topic]: seq } });
+    this.#save({ readIn: { ...this.#stored()?.readIn, [topic]: seq } });
     conversation.markReadIn(topic);
     await conversation.recountUnread();
     const isAllRead =
@@ -117,8 +117,9 @@ export class ReadState implements ReadStateAnswers {
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { answer, readIn = {}, readTo = null } = this.#record() ?? {};
-    if (answer !== undefined && answer.seq > after) this.noteAnswer({ ...answer, seq: after });
+    const { answer, readIn = {}, readTo = null } = this.#stored() ?? {};
+    if (answer !== undefined && answer.seq > after)
+      this.noteSentElsewhere({ ...answer, seq: after });
     if (readTo !== null && readTo > after) this.#save({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
@@ -130,7 +131,7 @@ export class ReadState implements ReadStateAnswers {
     this.#options.store.updateGroupLater(this.#ref, change);
   }
 
-  #record(): GroupRecord | null {
+  #stored(): GroupSettings | null {
     return this.#options.store.group(this.#ref);
   }
 

@@ -16,10 +16,10 @@ type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[K
 type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
 
 /** A stored group: enough to reopen it, and to list it before it is open. */
-export type GroupRecord = Stored<typeof groupSchema>;
+export type GroupSettings = Stored<typeof groupSchema>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
-export type JoinRecord = Stored<typeof joinSchema>;
+export type StoredJoin = Stored<typeof joinSchema>;
 
 /** Another member's state when last online. */
 export interface LastKnownMember extends LastSeen {
@@ -65,7 +65,7 @@ export const groupSchema = v.object({
   muted: v.optional(v.array(topic)),
   /** For each author, the newest message that the user has read while it was not final. */
   readPending: v.optional(v.record(v.string(), v.string())),
-  /** The newest text that the user has written on another device. See `ReadState.noteAnswer`. */
+  /** The newest text that the user has written on another device. See `ReadState.noteSentElsewhere`. */
   answer: v.optional(v.object({ seq: number, sentAt: number })),
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),

@@ -14,7 +14,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { NewerSettingsError } from './settings-file.ts';
-import type { GroupRecord } from './settings-schema.ts';
+import type { GroupSettings } from './settings-schema.ts';
 import { openSettingsStore } from './settings-store.ts';
 
 /** Simulates a nearly full disk, on which `writeSync` is short without throwing. */
@@ -37,7 +37,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-function record(ref: string, openedAt: number): GroupRecord {
+function record(ref: string, openedAt: number): GroupSettings {
   const self = { id: 1, name: 'Ada', host: '0.0.0.0', port: 6001 };
   const seen = {
     openedAt,

@@ -16,13 +16,13 @@ import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-ke
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type {
   Bookmark,
-  GroupRecord,
-  JoinRecord,
+  GroupSettings,
+  StoredJoin,
   SettingsContent,
   WindowBounds,
 } from './settings-schema.ts';
 
-export type GroupChange = Partial<Omit<GroupRecord, 'ref' | 'group'>>;
+export type GroupChange = Partial<Omit<GroupSettings, 'ref' | 'group'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const WRITE_DELAY_MS = 250;
@@ -48,16 +48,16 @@ export class SettingsStore {
   }
 
   /** Known groups, most recently opened first. */
-  groups(): readonly GroupRecord[] {
+  groups(): readonly GroupSettings[] {
     return [...this.#now.groups].sort((a, b) => b.openedAt - a.openedAt);
   }
 
-  group(ref: GroupRef): GroupRecord | null {
+  group(ref: GroupRef): GroupSettings | null {
     return this.#now.groups.find((group) => group.ref === ref) ?? null;
   }
 
   /** Pending joins. */
-  joins(): readonly JoinRecord[] {
+  joins(): readonly StoredJoin[] {
     return this.#now.joins;
   }
 
@@ -110,14 +110,14 @@ export class SettingsStore {
   }
 
   /** Adds or updates a group, and ends its pending join. Writes synchronously. */
-  rememberGroup(record: GroupRecord): void {
-    const { ref } = record;
-    if (isDeepEqual(this.group(ref), record)) return;
-    this.#changeBoth({ groups: [...this.#others(ref), record], joins: this.#otherJoins(ref) });
+  rememberGroup(stored: GroupSettings): void {
+    const { ref } = stored;
+    if (isDeepEqual(this.group(ref), stored)) return;
+    this.#changeBoth({ groups: [...this.#others(ref), stored], joins: this.#otherJoins(ref) });
   }
 
   /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
-  rememberJoin(join: JoinRecord): void {
+  rememberJoin(join: StoredJoin): void {
     this.#changeBoth({ joins: [...this.#otherJoins(join.ref), join] });
   }
 
@@ -236,11 +236,11 @@ export class SettingsStore {
     writeSettings(this.#root, this.#now, this.#log);
   }
 
-  #others(ref: GroupRef): readonly GroupRecord[] {
+  #others(ref: GroupRef): readonly GroupSettings[] {
     return this.#now.groups.filter((group) => group.ref !== ref);
   }
 
-  #otherJoins(ref: GroupRef): readonly JoinRecord[] {
+  #otherJoins(ref: GroupRef): readonly StoredJoin[] {
     return this.#now.joins.filter((join) => join.ref !== ref);
   }
 

@@ -2,7 +2,7 @@
 import type { MailState } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import type { Subscriber } from '../../../shared/push/ringer.ts';
+import type { PushSubscriber } from '../../../shared/push/ringer.ts';
 import type { SignedSubscription } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
@@ -31,7 +31,7 @@ export class Subscribers {
     this.#deps = deps;
   }
 
-  all(): readonly Subscriber[] {
+  all(): readonly PushSubscriber[] {
     const { group, mail, members, roster } = this.#deps;
     const keys = new Set([
       ...Object.keys(mail.subscriptions),
@@ -65,7 +65,7 @@ export class Subscribers {
     return opened.ok ? decodeSubscription(opened.value.content, key) : null;
   }
 
-  #describe(key: PeerKey, subscription: Subscription): Subscriber {
+  #describe(key: PeerKey, subscription: Subscription): PushSubscriber {
     const { group, mail, readBy, records, status } = this.#deps;
     const person = group.personOf(key);
     const siblings = group
@@ -93,7 +93,7 @@ export class Subscribers {
   }
 
   /** As in older apps: of the computers that are online together, the subscriber's own, and then the lowest key. */
-  #elect(key: PeerKey, siblings: readonly PeerKey[]): Subscriber['rungBy'] {
+  #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
     const { group, members } = this.#deps;
     const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;
     const isAhead = (one: PeerKey): boolean =>

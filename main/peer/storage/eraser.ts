@@ -12,7 +12,7 @@ import { erase } from '../../../shared/record/erasure.ts';
 import { sha256 } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import type { PendingTable } from './pending-table.ts';
-import { messageOfRow, type MessageRow } from './stored-state.ts';
+import { messageOfRow, type MessageColumns } from './stored-state.ts';
 
 /** Runs inside the transactions of `LogDatabase`. */
 export class Eraser {
@@ -39,7 +39,7 @@ export class Eraser {
     if (id === null || !this.#signatures.isValidDeletion(deletion)) return false;
     const key = new Uint8Array(UUID_BYTES);
     writeUuid(id, key, 0);
-    const found = this.#find.get(key) as MessageRow | undefined;
+    const found = this.#find.get(key) as MessageColumns | undefined;
     const erased = found === undefined ? null : erase(sha256, messageOfRow(found), deletion);
     if (erased !== null) this.#replaceBody.run(erased, key);
     this.#pending.replaceBody(key, (message: Message) => erase(sha256, message, deletion));

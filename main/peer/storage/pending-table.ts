@@ -7,7 +7,7 @@ import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { runtime } from '#platform/runtime';
 import { PACKED, PackedInsert } from './packed-insert.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { messageOfRow, type MessageRow } from './stored-state.ts';
+import { messageOfRow, type MessageColumns } from './stored-state.ts';
 import { crcOfMessage, endOf, type EntrySpan, type MessageSpan } from './write-codec.ts';
 import { MESSAGE } from './log-row.ts';
 
@@ -69,7 +69,7 @@ export class PendingTable {
   replaceBody(id: Uint8Array, change: (message: Message) => Uint8Array | null): void {
     const ord = this.#places.get(keyOf(id));
     if (ord === undefined) return;
-    const message = messageOfRow(this.#find.get(ord) as MessageRow);
+    const message = messageOfRow(this.#find.get(ord) as MessageColumns);
     const body = change(message);
     if (body !== null) this.#replaceBody.run(body, crcOfMessage({ ...message, body }), ord);
   }

@@ -131,7 +131,7 @@ function lastLists(db: SqlDatabase): VoterSet[] {
 }
 
 /** A message as stored in `log` and `pending`. */
-export type MessageRow = readonly [
+export type MessageColumns = readonly [
   id: Uint8Array,
   author: Uint8Array,
   after: Uint8Array | null,
@@ -139,7 +139,7 @@ export type MessageRow = readonly [
   body: Uint8Array,
 ];
 
-export function messageOfRow([id, author, after, sentAt, body]: MessageRow): Message {
+export function messageOfRow([id, author, after, sentAt, body]: MessageColumns): Message {
   return {
     id: uuid(id),
     author: keyOf(author),
@@ -154,7 +154,7 @@ export function loadPending(db: SqlDatabase): Message[] {
   const rows = db
     .prepare('SELECT id, author, after, sent_at, body FROM pending ORDER BY ord')
     .raw()
-    .all() as MessageRow[];
+    .all() as MessageColumns[];
   return rows.map(messageOfRow);
 }
 

@@ -9,7 +9,7 @@ import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../../shared/record/record.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
-import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './row-record.ts';
+import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
 
 /** `type` is the record type. A reaction has an emoji; the others have a body. */
 export const CHANGES_LAYOUT = `

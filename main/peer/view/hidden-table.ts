@@ -7,7 +7,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import type { Place } from '../../../shared/view/row.ts';
-import { HIDDEN, idBytes, keyBytes, TEXT_ROW } from './row-record.ts';
+import { HIDDEN, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 export const HIDDEN_LAYOUT = `
 CREATE TABLE hidden (message BLOB PRIMARY KEY, by BLOB NOT NULL) STRICT, WITHOUT ROWID;

@@ -191,7 +191,7 @@ test('a topic has its own unread count and search filter, and a muted topic is n
   );
   const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 3 } };
   expect(view.unreadIn([TRIP, FOOD], question)).toEqual({ [TRIP]: 1, [FOOD]: 1 });
-  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 2, calls: 0 });
+  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 2, mentions: 0 });
   expect([view.unread(question).count, view.unread({ ...question, muted: [FOOD] }).count]).toEqual([
     3, 2,
   ]);
@@ -216,10 +216,10 @@ test('a move does not mark a message as read, and a mention counts even in a mut
   expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
     count: 1,
     first: 2,
-    calls: 1,
+    mentions: 1,
   });
   const view = viewOf([...before, ann.moves(call.id, TRIP)]);
-  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, calls: 1 });
+  expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 1, mentions: 1 });
   expect([
     view.unread(question).count,
     view.unread({ ...question, readIn: { [TRIP]: 8 } }).count,

@@ -7,7 +7,7 @@ import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import type { ListChange, ListStep } from '../../../shared/view/seats.ts';
-import { AUTHOR, idBytes, keyBytes } from './row-record.ts';
+import { AUTHOR, idBytes, keyBytes } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */
 export const LISTS_LAYOUT = `

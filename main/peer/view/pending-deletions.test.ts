@@ -36,7 +36,7 @@ test.each([0, 1, 2, 3])(
     );
     const read = (entries: typeof log): void => {
       for (const entry of entries) {
-        follower.final(entry.seq);
+        follower.commitTo(entry.seq);
         follower.take({
           packed: packEntries([entry]),
           decided: NOTHING_DECIDED,

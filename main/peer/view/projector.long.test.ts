@@ -99,7 +99,7 @@ class Reader {
 
   /** Resolves when all entries up to this seq are applied and indexed. */
   async read(upTo: Seq): Promise<void> {
-    this.follower.final(upTo);
+    this.follower.commitTo(upTo);
     const isRead = (): boolean => this.#underWay === 0 && this.changes.at(-1)?.seq === upTo;
     while (!isRead() || !this.search('x').isComplete) {
       await new Promise<void>((resolve) => {
@@ -285,7 +285,7 @@ test('a deleted text is in no file', async () => {
   told.push(...story([1], ...written, ada.deletes(written[0])).slice(3));
   await reader.read(told.length);
   expect(reader.texts('zanz')).toEqual([]);
-  reader.follower.final(told.length);
+  reader.follower.commitTo(told.length);
   const bytes = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'latin1'));
   expect(bytes.join('').toLowerCase()).not.toContain('zanz');
   expect(bytes.join('').toLowerCase()).toContain('timb');
@@ -432,8 +432,8 @@ test('mentions of the user and replies to the user are counted', async () => {
   const reader = await readAll(newFolder(), told);
   const unread = { kind: 'unread', after: 1, except: [] } as const;
   const count = (self: PeerKey) => reader.follower.answer({ ...unread, self });
-  expect(count(ada.key)).toEqual({ count: 5, first: 3, calls: 3 });
-  expect(count(ben.key)).toEqual({ count: 1, first: 2, calls: 0 });
+  expect(count(ada.key)).toEqual({ count: 5, first: 3, mentions: 3 });
+  expect(count(ben.key)).toEqual({ count: 1, first: 2, mentions: 0 });
   reader.follower.close();
 });
 
@@ -496,7 +496,7 @@ test('unread messages are counted while an old history is still being read', asy
   const all = Array.from({ length: 6_000 }, (_, n) => says(n + 1, 1, `message ${n + 1}`));
   const told = story([1], ...all);
   const reader = new Reader(newFolder(), () => told);
-  reader.follower.final(told.length);
+  reader.follower.commitTo(told.length);
   while (reader.changes.length < 2) {
     await new Promise<void>((resolve) => {
       setImmediate(resolve);
@@ -549,7 +549,7 @@ test('search matches word prefixes, authors and dates', async () => {
   expect(reader.search('lake').hits).toMatchObject([{ marks: [[16, 20]], row: { place: 2 } }]);
   expect(reader.search('caf', 4).hits.map(({ row }) => row.place)).toEqual([3, 2]);
   const unread = { kind: 'unread', after: 1, self: keyOf(1), except: [idOf(2)] } as const;
-  expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, calls: 0 });
+  expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, mentions: 0 });
   expect(reader.follower.answer({ kind: 'place', seq: 4 })).toBe(4);
   reader.follower.close();
 });
@@ -677,7 +677,7 @@ test('a long index is not built while rows are being read, and is completed afte
     ...Array.from({ length: 1_200 }, (_, n) => says(n + 100, 1, `text ${n}`)),
   );
   const reader = new Reader(newFolder(), () => told);
-  reader.follower.final(told.length);
+  reader.follower.commitTo(told.length);
   reader.rows();
   while (reader.changes.at(-1)?.seq !== told.length) await nextTurn();
   for (let turn = 0; turn < 10; turn++) await nextTurn();
@@ -758,7 +758,7 @@ test('an entry that becomes final while a stored view is checked against the log
   let final = 2;
   const { changes, follower } = new Reader(folder, () => log.slice(0, final));
   onTestFinished(() => follower.close());
-  follower.final(final);
-  follower.final((final = 3));
+  follower.commitTo(final);
+  follower.commitTo((final = 3));
   await vi.waitFor(() => expect(changes.at(-1)?.seq).toBe(3));
 });

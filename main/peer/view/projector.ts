@@ -100,7 +100,7 @@ export class Projector {
   }
 
   /** Advances the commit index. */
-  final(upTo: Seq): void {
+  commitTo(upTo: Seq): void {
     if (this.#commitIndex === null) this.#commitIndexAtStart = upTo;
     this.#commitIndex = Math.max(this.#commitIndex ?? 0, upTo);
     this.#runOrRebuild(() => this.#advance());
@@ -138,9 +138,9 @@ export class Projector {
       if (view === this.#onDisk) this.#deletions.forgetFinal(entries, decided);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
-      const turns =
+      const listNotices =
         view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
-      if (view.seq > before) this.#show(view, changed, turns);
+      if (view.seq > before) this.#show(view, changed, listNotices);
       // If the log withheld entries that were final at the request, the next call of `final` retries.
       if (view.seq > before || view.seq >= this.#commitIndexAtRead) this.#advance();
     });
@@ -221,13 +221,13 @@ export class Projector {
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
-  #show(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[]): void {
+  #show(view: ViewDatabase, changed: readonly Place[], listNotices: readonly ListNotice[]): void {
     const newest = this.#inMemory;
     if (newest === null) {
-      this.#emit(view, changed, turns);
+      this.#emit(view, changed, listNotices);
     } else if (view === newest) {
       newest.index(Infinity);
-      this.#emit(newest, changed, turns);
+      this.#emit(newest, changed, listNotices);
     } else if (view.seq >= newest.seq) {
       newest.close();
       this.#inMemory = null;
@@ -236,7 +236,11 @@ export class Projector {
   }
 
   /** While the view is behind the commit index, new rows are only counted. */
-  #emit(view: ViewDatabase, changed: readonly Place[], turns: readonly ListNotice[] = []): void {
+  #emit(
+    view: ViewDatabase,
+    changed: readonly Place[],
+    listNotices: readonly ListNotice[] = [],
+  ): void {
     const { end, places, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
@@ -249,7 +253,17 @@ export class Projector {
     const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
-    this.#handlers.changed({ isFresh, seq, places, end, rows, skipped, newest, turns, shown });
+    this.#handlers.changed({
+      isFresh,
+      seq,
+      places,
+      end,
+      rows,
+      skipped,
+      newest,
+      listNotices,
+      shown,
+    });
   }
 
   #skippedBefore(view: ViewDatabase, place: Place): ViewChange['skipped'] {
@@ -354,7 +368,7 @@ export function emptyAnswerFor({ kind }: ViewQuery): ViewAnswers[ViewQuery['kind
     case 'place':
       return 1;
     case 'unread':
-      return { count: 0, first: null, calls: 0 };
+      return { count: 0, first: null, mentions: 0 };
     case 'search':
       return { hits: [], isComplete: false };
     default:

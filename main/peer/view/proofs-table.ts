@@ -8,7 +8,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import type { RecordVerifier } from '../record/verification.ts';
-import { AUTHOR, idBytes, idOf, keyBytes } from './row-record.ts';
+import { AUTHOR, idBytes, idOf, keyBytes } from './stored-row.ts';
 
 /** `head` is the record up to its content. `after` is the id of the author's previous record, which is signed too. `signer` is null unless a linked device has signed for the row's author. */
 export const PROOFS_LAYOUT = `

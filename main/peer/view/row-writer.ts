@@ -17,9 +17,9 @@ import {
   idBytes,
   keyBytes,
   recordOf,
-  type RowRecord,
+  type StoredRow,
   rowOf,
-} from './row-record.ts';
+} from './stored-row.ts';
 import type { SearchIndex } from './search-index.ts';
 import type { TopicsTable } from './topics-table.ts';
 
@@ -147,7 +147,7 @@ export class RowWriter {
 
   /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
-    const record = this.#run.find.get(idBytes(move.message)) as RowRecord | undefined;
+    const record = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
     if (record === undefined || record[3] > ERASED) return null;
     const row = rowOf(record);
     this.#tables.topics.move(row, move, entry);
@@ -169,7 +169,7 @@ export class RowWriter {
 
   /** Erases a message with all its changes, or a single change, if it is by `author`. */
   #erase(id: Uint8Array, author: Uint8Array): Place | null {
-    const record = this.#run.find.get(id) as RowRecord | undefined;
+    const record = this.#run.find.get(id) as StoredRow | undefined;
     if (record === undefined) return this.#eraseChange(id, author);
     const [place, , , kind, by, , , , more] = record;
     if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
@@ -184,11 +184,11 @@ export class RowWriter {
   }
 
   #isErased(id: Uint8Array): boolean {
-    return (this.#run.find.get(id) as RowRecord | undefined)?.[3] === ERASED;
+    return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED;
   }
 
   placeOfMessage(id: Uint8Array): Place | null {
-    return (this.#run.find.get(id) as RowRecord | undefined)?.[0] ?? null;
+    return (this.#run.find.get(id) as StoredRow | undefined)?.[0] ?? null;
   }
 }
 

@@ -18,10 +18,10 @@ import {
   COLUMNS,
   keyBytes,
   previewOf,
-  type RowRecord,
+  type StoredRow,
   textOf,
   attachmentsInBody,
-} from './row-record.ts';
+} from './stored-row.ts';
 import { ftsQueryFor } from './search-query.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
@@ -60,7 +60,7 @@ export class SearchIndex {
   find(
     wanted: ParsedSearch,
     { before, hidden, limit, people, topics }: SearchScope,
-  ): readonly RowRecord[] {
+  ): readonly StoredRow[] {
     const query = ftsQueryFor(
       wanted,
       people,
@@ -76,7 +76,7 @@ export class SearchIndex {
     const { withWords, written } = this.#run;
     const found =
       match === '' ? written.all(where, within) : withWords.all([match, ...where], within);
-    return found as RowRecord[];
+    return found as StoredRow[];
   }
 
   /** The first row written at or after this time; null if there is none. */

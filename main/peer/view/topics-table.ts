@@ -8,7 +8,7 @@ import type { MessageId, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
-import { idBytes, keyBytes } from './row-record.ts';
+import { idBytes, keyBytes } from './stored-row.ts';
 
 /** Places per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;

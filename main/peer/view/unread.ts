@@ -5,7 +5,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { HIDDEN, isBy, keyBytes } from './row-record.ts';
+import { HIDDEN, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */

@@ -40,7 +40,7 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { ProofsTable } from './proofs-table.ts';
-import { COLUMNS, HIDDEN, idBytes, isBy, keyBytes, type RowRecord, rowOf } from './row-record.ts';
+import { COLUMNS, HIDDEN, idBytes, isBy, keyBytes, type StoredRow, rowOf } from './stored-row.ts';
 import { RowWriter, type CommitTiming } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -204,7 +204,7 @@ export class ViewDatabase {
 
   /** Up to `limit` rows from a place on. */
   rows(from: Place, limit: number): Row[] {
-    const found = this.#run.read.all(from, from + limit - 1) as RowRecord[];
+    const found = this.#run.read.all(from, from + limit - 1) as StoredRow[];
     return found.map((record) => this.#read(record));
   }
 
@@ -222,7 +222,7 @@ export class ViewDatabase {
 
   /** The newest text; null without any. */
   newest(): Row | null {
-    const record = this.#run.newest.get() as RowRecord | undefined;
+    const record = this.#run.newest.get() as StoredRow | undefined;
     return record === undefined ? null : this.#read(record);
   }
 
@@ -244,7 +244,11 @@ export class ViewDatabase {
     });
     const place = found[0]?.place ?? null;
     const first = place === null || topic === undefined ? place : this.countIn(topic, place) + 1;
-    return { count: found.length, first, calls: found.filter(({ isMention }) => isMention).length };
+    return {
+      count: found.length,
+      first,
+      mentions: found.filter(({ isMention }) => isMention).length,
+    };
   }
 
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
@@ -259,7 +263,7 @@ export class ViewDatabase {
   /** Up to `limit` rows of a topic from a position on. Their `place` is their position in the topic. */
   rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
     const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
-    const found = this.#run.readAt.all(places) as RowRecord[];
+    const found = this.#run.readAt.all(places) as StoredRow[];
     return found.map((record, i) => ({ ...this.#read(record), place: from + i, protocol: null }));
   }
 
@@ -287,7 +291,7 @@ export class ViewDatabase {
   /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
   listNotificationsFor(self: PersonKey, places: readonly Place[], since: Seq): ListNotice[] {
     return places.flatMap((place) => {
-      const record = this.#run.list.get(place) as RowRecord | undefined;
+      const record = this.#run.list.get(place) as StoredRow | undefined;
       if (record === undefined) return [];
       const [before, now] = [this.#read(record, since), this.#read(record)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
@@ -299,7 +303,7 @@ export class ViewDatabase {
   /** Rows of messages by their ids; nothing for those that are not final. */
   find(ids: readonly MessageId[]): Row[] {
     return ids.flatMap((id) => {
-      const record = this.#run.find.get(idBytes(id)) as RowRecord | undefined;
+      const record = this.#run.find.get(idBytes(id)) as StoredRow | undefined;
       return record === undefined ? [] : [this.#read(record)];
     });
   }
@@ -356,7 +360,7 @@ export class ViewDatabase {
   }
 
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
-  #read(record: RowRecord, upTo = this.seq): Row {
+  #read(record: StoredRow, upTo = this.seq): Row {
     const row = this.#readSigned(record);
     if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(record[2]) ?? '' };
     if (row.kind !== 'text') return row;
@@ -365,7 +369,7 @@ export class ViewDatabase {
   }
 
   /** Verifies a text's signature, unless that has been done. */
-  #readSigned(record: RowRecord): Row {
+  #readSigned(record: StoredRow): Row {
     const row = rowOf(record);
     const [place, , , , , , , known] = record;
     if (row.kind !== 'text') return row;

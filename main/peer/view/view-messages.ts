@@ -50,7 +50,7 @@ type ViewNumber = number;
 export type ViewRequest =
   | ({ readonly kind: 'open'; readonly view: ViewNumber } & ViewSource)
   /** The commit index. */
-  | { readonly kind: 'final'; readonly view: ViewNumber; readonly upTo: Seq }
+  | { readonly kind: 'commit-to'; readonly view: ViewNumber; readonly upTo: Seq }
   /** Signed deletions that are not final yet. */
   | { readonly kind: 'erase'; readonly view: ViewNumber; readonly deletions: readonly Deletion[] }
   /** The chunk of the log that the view server has requested. */
@@ -89,7 +89,7 @@ export interface ViewChange {
   /** The newest text; null without any. */
   readonly newest: Row | null;
   /** List notifications for the local user. */
-  readonly turns: readonly ListNotice[];
+  readonly listNotices: readonly ListNotice[];
   /** The same change in the topic that is shown; null while none is. */
   readonly shown: TopicChange | null;
 }
@@ -152,14 +152,14 @@ export interface ViewSearchQuery {
 }
 
 /** A text that the user has written on another device. Messages that precede it in both seq and time count as read. */
-export interface Answered {
+export interface SentElsewhere {
   readonly seq: Seq;
   readonly sentAt: number;
 }
 
 /** Defines which messages are unread. */
 export interface UnreadQuery {
-  readonly answer?: Answered | undefined;
+  readonly answer?: SentElsewhere | undefined;
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */

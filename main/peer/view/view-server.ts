@@ -27,8 +27,8 @@ export function serveViews(
       case 'open':
         projectors.set(view, new Projector({ ...request, ...options }, handlersOf(view)));
         return;
-      case 'final':
-        projector?.final(request.upTo);
+      case 'commit-to':
+        projector?.commitTo(request.upTo);
         return;
       case 'erase':
         projector?.erase(request.deletions);

@@ -51,7 +51,7 @@ export class ViewClient {
     const { folder, group, wasTruncated, self } = options;
     this.#post({ kind: 'open', view, folder, group, self, wasTruncated });
     return {
-      final: (upTo) => this.#post({ kind: 'final', view, upTo }),
+      commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
       ask: (question) => this.#ask((token) => ({ kind: 'ask', view, token, question })),
       close: () => {
@@ -116,7 +116,7 @@ export class ViewClient {
 /** A handle to one open view. */
 export interface View {
   /** Advances the commit index; the view then reads the entries that it lacks. */
-  readonly final: (upTo: Seq) => void;
+  readonly commitTo: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
   readonly ask: <Kind extends ViewQuery['kind']>(

@@ -241,12 +241,12 @@ function useKeys(
   { draftTarget, send, text }: ReturnType<typeof useCompose>,
   takeKey: (event: KeyboardEvent) => boolean,
 ): (event: KeyboardEvent<HTMLTextAreaElement>) => void {
-  const { setComposerTarget, editLast } = useActions();
+  const { setDraftTarget, editLast } = useActions();
   const isTouch = useIsTouch();
   return (event) => {
     if (takeKey(event)) return;
     if (takeFormatKey(event.nativeEvent, event.currentTarget)) return;
-    if (event.key === 'Escape' && draftTarget !== null) setComposerTarget(null);
+    if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(null);
     else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
     else if (isSendKey(event, isTouch)) send();
     else return;
@@ -256,7 +256,7 @@ function useKeys(
 
 /** Banner that shows which message is being replied to or edited. */
 function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget }) {
-  const { setComposerTarget } = useActions();
+  const { setDraftTarget } = useActions();
   return (
     <div className="composer-target">
       {draftTarget.kind === 'edit' ? (
@@ -269,7 +269,7 @@ function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget })
         size={16}
         label={draftTarget.kind === 'edit' ? t.composer.keepText : t.composer.answerNobody}
         title={t.composer.cancelHint}
-        onClick={() => setComposerTarget(null)}
+        onClick={() => setDraftTarget(null)}
       />
     </div>
   );

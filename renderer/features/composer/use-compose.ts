@@ -57,7 +57,7 @@ export function useCompose(hasFiles: boolean) {
 
 /** State of editing an own message; null when not editing. */
 function useEdit() {
-  const { setComposerTarget, editMessage } = useActions();
+  const { setDraftTarget, editMessage } = useActions();
   const draftTarget = useChat((state) =>
     state.draftTarget?.kind === 'edit' ? state.draftTarget : null,
   );
@@ -76,7 +76,7 @@ function useEdit() {
     const saved = text === withoutSpoilerMarks(of.text) ? ok(null) : await editMessage(edit);
     isSaving.current = false;
     if (!mounted.current) return;
-    if (saved.ok) setComposerTarget(null);
+    if (saved.ok) setDraftTarget(null);
     else setError(saved.error.message);
   }
 
@@ -84,14 +84,14 @@ function useEdit() {
     text,
     error,
     refuse: setError,
-    change: (next: string): void => setComposerTarget({ ...draftTarget, typed: next }),
+    change: (next: string): void => setDraftTarget({ ...draftTarget, typed: next }),
     send: () => void save(draftTarget),
   };
 }
 
 /** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
 function useDraft(re: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, returnToDraft, setComposerTarget, sendFiles, sendMessage } = useActions();
+  const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
@@ -124,7 +124,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       void returnToDraft({ group, text: unsent, topic });
     if (unsent === '' || !mounted.current) return;
     restore(unsent);
-    if (re !== null) setComposerTarget({ kind: 'reply', message: re });
+    if (re !== null) setDraftTarget({ kind: 'reply', message: re });
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
@@ -141,7 +141,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     if (outcome.ok || !mounted.current) return;
     setError(outcome.error.message);
     restore(sent);
-    if (re !== null) setComposerTarget({ kind: 'reply', message: re });
+    if (re !== null) setDraftTarget({ kind: 'reply', message: re });
   }
 
   return {
@@ -154,7 +154,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
-      if (re !== null) setComposerTarget(null);
+      if (re !== null) setDraftTarget(null);
     },
   };
 }

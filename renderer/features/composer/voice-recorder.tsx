@@ -127,7 +127,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
   };
   const send = (): void => {
     finish({ kind: 'sent', re });
-    if (re !== null) actions.setComposerTarget(null);
+    if (re !== null) actions.setDraftTarget(null);
   };
   useSendOnRelease(isHeld, send);
   return {

@@ -76,7 +76,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
-      {row.kind === 'note' && (
+      {row.kind === 'system' && (
         <SystemLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
       )}
       {row.kind === 'message' && display !== null && (
@@ -102,7 +102,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 
 /** Whether a row is the mailbox record that a direct chat writes automatically when it is founded. */
 function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
-  if (status?.direct === undefined || above?.kind !== 'note') return false;
+  if (status?.direct === undefined || above?.kind !== 'system') return false;
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
 }
 

@@ -12,7 +12,7 @@ import { useChat } from '../../store/store-context.tsx';
  * More notes than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
  * none.
  */
-const NOTES_MAX = 12;
+const SYSTEM_ROWS_MAX = 12;
 
 export function EmptyConversation(props: {
   readonly conversation: Conversation;
@@ -54,8 +54,8 @@ export function EmptyConversation(props: {
 
 function isEmpty(conversation: Conversation): boolean {
   const total = rowCount(conversation);
-  const kinds = Array.from({ length: Math.min(total, NOTES_MAX + 1) }, (_, i) => {
+  const kinds = Array.from({ length: Math.min(total, SYSTEM_ROWS_MAX + 1) }, (_, i) => {
     return rowAt(conversation, i + 1).kind;
   });
-  return total <= NOTES_MAX && kinds.every((kind) => kind === 'note');
+  return total <= SYSTEM_ROWS_MAX && kinds.every((kind) => kind === 'system');
 }

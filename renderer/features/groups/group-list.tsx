@@ -217,7 +217,7 @@ function GroupLine(props: {
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupWords group={group} />
-              {unread > 0 && <UnreadBadges unread={unread} isMentioned={group.calls > 0} />}
+              {unread > 0 && <UnreadBadges unread={unread} isMentioned={group.mentions > 0} />}
               {unread === 0 && group.isMarkedUnread && (
                 <span
                   className="group-unread group-marked"

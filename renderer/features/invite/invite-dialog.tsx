@@ -5,7 +5,7 @@
 import { Check, Copy } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupPhase, Identity, InviteReach } from '../../../shared/ipc/contract.ts';
+import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
@@ -81,7 +81,7 @@ function Invitation({
   self,
 }: {
   readonly reach: InviteReach | null;
-  readonly self: Identity;
+  readonly self: PeerProfile;
 }) {
   const { openDialog } = useActions();
   const invites = useInvites(reach);
@@ -158,7 +158,7 @@ export function InviteOptions(props: {
 function ShareableInvite(props: {
   readonly reach: InviteReach | null;
   readonly invite: OwnInvite;
-  readonly self: Identity;
+  readonly self: PeerProfile;
   readonly onCopy: () => void;
 }) {
   const { reach, onCopy, self } = props;

@@ -1,6 +1,6 @@
 /** The invitees' location for the selected group, and the network settings that it requires. */
 import { useState } from 'react';
-import type { InviteReach, Identity } from '../../../shared/ipc/contract.ts';
+import type { InviteReach, PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { reachOf } from '../../text/reach.ts';
@@ -8,7 +8,7 @@ import { selectedGroup } from '../../store/selectors.ts';
 import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 
 /** `self` is the user's identity in that group. */
-export function useInviteLocation(self: Identity) {
+export function useInviteLocation(self: PeerProfile) {
   const { chooseRelays, setInviteReach, showNearby } = useActions();
   const known = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
@@ -49,7 +49,7 @@ export function useInviteLocation(self: Identity) {
 }
 
 /** The stored answer, provided that the group is still reachable from that location. */
-function storedReach({ app, status }: ChatState, { host }: Identity): InviteReach | null {
+function storedReach({ app, status }: ChatState, { host }: PeerProfile): InviteReach | null {
   const group = selectedGroup(app);
   if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';

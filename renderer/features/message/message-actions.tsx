@@ -11,7 +11,7 @@ import { useMessagePopups } from './message-popups.tsx';
 import './message-actions.css';
 
 export function MessageActions({ message }: { readonly message: TextRow }) {
-  const { setComposerTarget } = useActions();
+  const { setDraftTarget } = useActions();
   const { closeBeside, open } = useMessagePopups();
   const isAnswerable = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
@@ -34,7 +34,7 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
               Icon={CornerUpLeft}
               size={16}
               label={t.message.reply}
-              onClick={() => setComposerTarget({ kind: 'reply', message: message.id })}
+              onClick={() => setDraftTarget({ kind: 'reply', message: message.id })}
             />
           )}
         </>

@@ -165,7 +165,7 @@ interface PopupProps {
 function OpenedPopup(props: PopupProps) {
   const { container, onClose, onOpen, opened } = props;
   const { message } = opened;
-  const { setComposerTarget, react } = useActions();
+  const { setDraftTarget, react } = useActions();
   const isAnswerable = useChat(({ status }) => canSendToGroup(status));
   const isTouch = useIsTouch();
   useReturnFocus();
@@ -192,7 +192,7 @@ function OpenedPopup(props: PopupProps) {
               {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
                 <FirstItems
-                  onReply={() => setComposerTarget({ kind: 'reply', message: message.id })}
+                  onReply={() => setDraftTarget({ kind: 'reply', message: message.id })}
                   onReact={isTouch ? null : showEmoji}
                 />
               )}
@@ -261,7 +261,7 @@ interface MenuItemsProps extends Pick<PopupProps, 'onOpen'> {
 
 /** Three groups of items: edit and forward, copy and save, delete and hide. A sheet has only the common items at first. */
 function MenuItems({ message, onOpen }: MenuItemsProps) {
-  const { setComposerTarget, copyText, forwardMessage } = useActions();
+  const { setDraftTarget, copyText, forwardMessage } = useActions();
   const canForward = useChat((state) => otherGroups(state).length > 0);
   const { content } = message;
   const status = useChat((state) => state.status);
@@ -280,7 +280,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           <MenuItem
             Icon={PenLine}
             label={t.message.edit}
-            onClick={() => setComposerTarget(editOf(message))}
+            onClick={() => setDraftTarget(editOf(message))}
           />
         )}
         {canForward && (

@@ -110,12 +110,12 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
 }
 
 function Explanation({ phase }: { readonly phase: JoiningPhase }) {
-  const { invited, isHere, notice, target } = phase;
+  const { invited, isLocalProblem, notice, target } = phase;
   return (
     <div className="plain-card joining-card">
       <Advice phase={phase} />
       {/* Open from the start if the user has typed the address. */}
-      {isHere !== true && (
+      {isLocalProblem !== true && (
         <details className="plain-card-small" open={invited === undefined}>
           <summary>{t.words.details}</summary>
           <p>{phase.mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>
@@ -242,7 +242,7 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
         <DiagnosticsButton />
       </div>
       {/* Waiting does not help if the address is wrong. */}
-      {(!isStuck(phase) || phase.isHere === true) && (
+      {(!isStuck(phase) || phase.isLocalProblem === true) && (
         <ul className="joining-next">
           <Meanwhile />
         </ul>
@@ -308,8 +308,8 @@ function Meanwhile() {
 
 /** Advice on how to get admitted. */
 function adviceFor(phase: JoiningPhase): string {
-  const { deadEnd, isHere, notice, target } = phase;
-  if (isHere === true) return notice ?? '';
+  const { deadEnd, isLocalProblem, notice, target } = phase;
+  if (isLocalProblem === true) return notice ?? '';
   if (leadsToWrongHost(deadEnd)) return t.joining.leads.astray;
   if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
   const reach = reachOf([target]) === 'computer' ? 'computer' : 'network';

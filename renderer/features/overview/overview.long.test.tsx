@@ -59,7 +59,7 @@ async function chooseFor(group: RegExp, ...items: readonly (string | RegExp)[]):
 }
 
 test('a timed mute keeps the level for afterwards, and leaves the title alone meanwhile', async () => {
-  show({ announced: 'calls', unread: 2, calls: 1 });
+  show({ announced: 'calls', unread: 2, mentions: 1 });
   await waitFor(() => expect(document.title).toBe(t.groups.windowTitle(1)));
   const before = Date.now();
   await chooseFor(/^Choir/, t.muting.mute, t.muting.durations.week);

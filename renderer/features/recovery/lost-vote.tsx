@@ -9,7 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (status === null || status.established || status.diverged || status.progress !== null)
     return false;
-  if (phase.kind !== 'open' || phase.goneOnBy !== undefined || !app.capabilities.startsGroups)
+  if (phase.kind !== 'open' || phase.forkedBy !== undefined || !app.capabilities.startsGroups)
     return false;
   const { id, lists, members } = status;
   const retired = members.filter((one) => one.retired === true && selfOf(one) === selfOf(status));

@@ -13,9 +13,9 @@ import { HostGoneNotice } from './host-gone-notice.tsx';
 
 export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
   const notice = useChat((state) => state.notice);
-  const goneOnBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.goneOnBy : undefined));
+  const forkedBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.forkedBy : undefined));
   const by = useChat(({ status }) =>
-    goneOnBy === undefined ? null : knownAuthorName(status, goneOnBy),
+    forkedBy === undefined ? null : knownAuthorName(status, forkedBy),
   );
   /** Other members are online on this branch, so following the fork would leave them behind. */
   const isPart = useChat(
@@ -43,7 +43,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           </button>
         </div>
       )}
-      {goneOnBy !== undefined && (
+      {forkedBy !== undefined && (
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />
           <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
@@ -52,7 +52,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           </button>
         </div>
       )}
-      {isStale && !alarm && goneOnBy === undefined && <StaleNotice />}
+      {isStale && !alarm && forkedBy === undefined && <StaleNotice />}
       {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />

@@ -12,13 +12,13 @@ import { useRowGestures } from './use-row-gestures.ts';
 
 /** A long press opens the message's sheet, and a swipe replies. Both are off for a null message. */
 export function useMessageTouch(message: TextRow | null) {
-  const { setComposerTarget } = useActions();
+  const { setDraftTarget } = useActions();
   const { open } = useMessagePopups();
   const isAnswerable = useChat(
     (state) => message !== null && canSendToGroup(state.status) && !isInClosedTopic(state),
   );
   const openSheet = message && (() => open({ kind: 'menu', message, anchor: SHEET_ANCHOR }));
-  const reply = message && (() => setComposerTarget({ kind: 'reply', message: message.id }));
+  const reply = message && (() => setDraftTarget({ kind: 'reply', message: message.id }));
   const gestures = useRowGestures(openSheet, isAnswerable ? reply : null);
   return { openSheet, gestures: message === null ? {} : gestures };
 }

@@ -60,9 +60,9 @@ export function isText(row: ShownRow): row is TextRow {
   return row.kind === 'message' && row.content.kind === 'text';
 }
 
-/** A system note, such as a join or a rename. */
+/** A system message, such as a join or a rename. */
 export interface SystemRow {
-  readonly kind: 'note';
+  readonly kind: 'system';
   readonly id: MessageId;
   readonly seq: Seq;
   readonly sentAt: number;
@@ -129,7 +129,7 @@ export function rowWithContext(conversation: Conversation, place: Place): RowWit
 /** The position of the newest loaded message; system notes may follow it. */
 export function newestMessagePlace(conversation: Conversation): Place {
   let place = rowCount(conversation);
-  while (place > 1 && rowAt(conversation, place).kind === 'note') place -= 1;
+  while (place > 1 && rowAt(conversation, place).kind === 'system') place -= 1;
   return place;
 }
 
@@ -176,7 +176,7 @@ function shownAs(row: Row, stored: Row): MessageRow | SystemRow {
       return messageIn(row, { state: 'final', seq, protocol, ...(settled && { settled }) });
     }
     default:
-      return { kind: 'note', id, seq, sentAt, protocol, about: row };
+      return { kind: 'system', id, seq, sentAt, protocol, about: row };
   }
 }
 

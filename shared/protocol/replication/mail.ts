@@ -28,7 +28,7 @@ import { commitTo } from './commit.ts';
 import { onMailedMessages, orderHeldFor } from './submission.ts';
 
 /** The volatile state derived from mail. Only this file changes it. */
-export interface MailState {
+export interface ReplicaMailState {
   /** The host has not finished its first read of the mailbox (M7). */
   isAwaited: boolean;
   /** For each signer, the highest seq of a checkpoint that this log did not contain (M6). */
@@ -57,7 +57,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
       if (mail.promised !== null) restorePromise(s, mail.promised);
       break;
     case 'read':
-      (s.mail as MailState).isAwaited = false;
+      (s.mail as ReplicaMailState).isAwaited = false;
       break;
     default:
       assertNever(mail, 'mail');
@@ -85,7 +85,7 @@ function onCheckpoint(s: ReplicaState, checkpoint: Checkpoint): void {
   if (s.attempt?.kind === 'synchronising') return;
   if (run !== null && !holds(s, seq, hash)) adoptRun(s, checkpoint, run.entries);
   if (holds(s, seq, hash)) commitCheckpoint(s, seq);
-  else (s.mail as MailState).ahead.set(by, Math.max(seq, s.mail.ahead.get(by) ?? 0));
+  else (s.mail as ReplicaMailState).ahead.set(by, Math.max(seq, s.mail.ahead.get(by) ?? 0));
 }
 
 function hasVoter(entries: readonly Entry[], key: PeerKey): boolean {
@@ -141,7 +141,7 @@ function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {
     if (!holds(s, seq, hash)) onContradiction(s, checkpoint);
   } else if (seq > 0) {
     const request = nextRequest(s);
-    (s.mail as MailState).comparing.set(request, { ...checkpoint, run: null });
+    (s.mail as ReplicaMailState).comparing.set(request, { ...checkpoint, run: null });
     read(s, { kind: 'read-entries', request, from: seq, to: seq, bytesMax: s.config.batchBytes });
   }
 }
@@ -154,7 +154,7 @@ export function onCheckpointRead(
 ): void {
   const checkpoint = s.mail.comparing.get(request);
   if (checkpoint === undefined) return;
-  (s.mail as MailState).comparing.delete(request);
+  (s.mail as ReplicaMailState).comparing.delete(request);
   const [own] = entries;
   if (own?.seq !== checkpoint.seq || bytesEqual(own.hash, checkpoint.hash)) return;
   onContradiction(s, checkpoint);
@@ -162,7 +162,7 @@ export function onCheckpointRead(
 
 /** Reports the divergence once, and no longer believes the signer. Mail never halts this peer (M5). */
 function onContradiction(s: ReplicaState, { by, seq }: Checkpoint): void {
-  const { ahead, diverged } = s.mail as MailState;
+  const { ahead, diverged } = s.mail as ReplicaMailState;
   const peer = voterIdOf(s, by);
   if (peer === null || diverged.has(by)) return;
   diverged.add(by);

@@ -20,7 +20,7 @@ import { hexOf } from '../../../main/peer/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
 /** Stored as it is, so a field may be added but never changed. */
-export interface Membership {
+export interface StoredMembership {
   readonly metadata: FolderMetadata | null;
   readonly group: StoredGroup | null;
   readonly promised: Epoch;
@@ -84,7 +84,7 @@ export class MembershipRecord {
     for (const op of ops) this.#apply(op);
   }
 
-  take(): Membership {
+  take(): StoredMembership {
     this.hasChanged = false;
     return {
       metadata: this.#metadata,
@@ -140,7 +140,12 @@ export class MembershipRecord {
 }
 
 /** The writes that give an empty log this membership. Its own messages are pending again. */
-export function restoringOps({ known, lastOwn, own, promised }: Membership): readonly WriteOp[] {
+export function restoringOps({
+  known,
+  lastOwn,
+  own,
+  promised,
+}: StoredMembership): readonly WriteOp[] {
   return [
     { kind: 'promise', epoch: promised },
     ...known.map((peer) => ({ kind: 'know', peer }) as const),

@@ -14,7 +14,7 @@ import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
-import { type Membership, MembershipRecord, restoringOps } from './membership-record.ts';
+import { type StoredMembership, MembershipRecord, restoringOps } from './membership-record.ts';
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
@@ -41,13 +41,13 @@ class MembershipFile {
     this.#path = path;
   }
 
-  read(): Membership | null {
+  read(): StoredMembership | null {
     const node = this.#tree.get(this.#path);
-    return node?.kind === 'document' ? (node.value as Membership | null) : null;
+    return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
   }
 
   /** If it rejects, the old membership stays: a message that was refused must not be sent later. */
-  async write(value: Membership): Promise<void> {
+  async write(value: StoredMembership): Promise<void> {
     const before = this.read();
     this.#tree.set(this.#path, { kind: 'document', value });
     try {
@@ -62,7 +62,7 @@ class MembershipFile {
 async function openRestored(
   openLog: StoreOpener,
   options: StoreOptions,
-  kept: Membership | null,
+  kept: StoredMembership | null,
 ): Promise<Result<LogStore, PeerError>> {
   const opened = await openLog(options);
   if (!opened.ok || opened.value.stored.group !== null) return opened;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { announced, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 import { dateAfter, newer } from '../user/last-writer-wins.ts';
 
 const time = integer(0, TIME_MAX);
@@ -22,10 +22,10 @@ export const NO_CHOICES: Choices = { topics: {} };
 /** Dates the choices in which `record` differs from `known`. */
 export function withLocalChoices(
   known: Choices,
-  record: Pick<GroupRecord, 'announced' | 'mutedUntil' | 'muted'>,
+  stored: Pick<GroupSettings, 'announced' | 'mutedUntil' | 'muted'>,
   now: number,
 ): Choices {
-  const { announced, mutedUntil, muted = [] } = record;
+  const { announced, mutedUntil, muted = [] } = stored;
   const topics = { ...known.topics };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
     const isMuted = muted.includes(id);

@@ -20,7 +20,7 @@ export function createDeviceKey(): DeviceKey {
   return { id: publicKey, secret: hexOf(privateKey) };
 }
 
-/** `group` is `GroupRecord.group`. */
+/** `group` is `GroupSettings.group`. */
 function signedBytes(group: string, key: PeerKey): Uint8Array {
   return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + group));
 }

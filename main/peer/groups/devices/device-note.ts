@@ -49,7 +49,7 @@ export const readMarksSchema = v.object({
 });
 
 export const groupOfferSchema = v.object({
-  /** `GroupRecord.group`. */
+  /** `GroupSettings.group`. */
   group: groupId,
   /** A device link. */
   invite: link,

@@ -43,12 +43,12 @@ export class GroupOffers {
       groups
         .filter((membership) => obstacleTo(device, membership) === null)
         .map(async (membership): Promise<GroupOffer[]> => {
-          const { peer, record, state, status } = membership;
+          const { peer, stored, state, status } = membership;
           const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
           if (!made.ok) return [];
           state.issued[made.value.key] = device.id;
           const keys = { ...state.keys, [status.key]: this.#deps.stateNotes.claim(membership) };
-          const [{ group, name }, { offeredBy }] = [record, state];
+          const [{ group, name }, { offeredBy }] = [stored, state];
           const current = this.#deps.stateNotes.current(membership);
           return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
         }),
@@ -103,7 +103,7 @@ export class GroupOffers {
     if (peopleIn(left) <= 1) return;
     const others = memberships.all().filter((membership) => membership.ref !== ref);
     for (const { device, key } of left.siblings) {
-      const note: DeviceNote = { kind: 'left', group: left.record.group, keys: [key] };
+      const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
       await send(note, device, [left, ...carriersTo(device, others)]);
     }
   }

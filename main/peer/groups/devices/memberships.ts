@@ -11,7 +11,7 @@ import {
 } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type Running, runningOf } from '../user/running-group.ts';
 import type { DeviceProfile } from './device-note.ts';
@@ -26,7 +26,7 @@ export interface OwnMember extends MemberEntry {
 
 export interface Membership extends Running {
   readonly ref: GroupRef;
-  readonly record: GroupRecord;
+  readonly stored: GroupSettings;
   readonly state: SharedGroup;
   /** This device and all others that the user has ever had here, oldest first. */
   readonly own: readonly OwnMember[];
@@ -70,13 +70,13 @@ export class Memberships {
   #of(ref: GroupRef): Membership | null {
     const { deviceStore, manager, store } = this.#deps;
     const group = manager.get(ref);
-    const [running, record] = [runningOf(group, group?.status), store.group(ref)];
-    if (running === null || record === null) return null;
+    const [running, stored] = [runningOf(group, group?.status), store.group(ref)];
+    if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);
     const own = identify(status, state, deviceStore.state.self.id);
     const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
-    return { ...running, ref, record, state, own, siblings };
+    return { ...running, ref, stored, state, own, siblings };
   }
 
   trust(all: readonly Membership[] = this.all()): Trust {

@@ -57,7 +57,7 @@ export class OfferedGroups {
     const { deviceStore } = this.#deps;
     for (const offer of Object.values(deviceStore.state.arrivals)) {
       const link = parseDeviceLink(offer.invite);
-      const here = all.filter(({ record }) => record.group === offer.group);
+      const here = all.filter(({ stored }) => stored.group === offer.group);
       if (link.ok && !(await this.#advance(offer, link.value, here))) continue;
       if (link.ok) this.#spend(link.value);
       if (deviceStore.state.arrivals[offer.group] === offer)

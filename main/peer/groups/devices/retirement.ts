@@ -87,7 +87,7 @@ export class Retirement {
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
   async handOver(all: readonly Membership[]): Promise<void> {
     for (const membership of all) {
-      const { group, peer, record, ref, siblings } = membership;
+      const { group, peer, stored, ref, siblings } = membership;
       const { commit, peers } = peer.status();
       if (!this.#targets.has(ref)) {
         this.#targets.set(ref, commit);
@@ -95,7 +95,7 @@ export class Retirement {
       }
       const storedTo = (key: string): Seq =>
         peers.find((each) => each.key === key && each.connected)?.commit ??
-        record.people[key]?.storedTo ??
+        stored.people[key]?.storedTo ??
         0;
       const target = this.#targets.get(ref) ?? commit;
       // A browser's storage may be erased at any time.
@@ -147,14 +147,14 @@ async function revokeRecoveryOf(
 }
 
 /** Read marks only rise, so one that a thief has set far beyond the log's end would silence the group for good. */
-function rewindFalseMarks({ group, own, record, status }: Membership): void {
+function rewindFalseMarks({ group, own, stored, status }: Membership): void {
   if (
     !own.some(({ retired }) => retired === true) ||
     !status.established ||
     status.progress !== null
   )
     return;
-  const highest = Math.max(record.readTo ?? 0, ...Object.values(record.readIn ?? {}));
+  const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
   if (highest > status.commit + MARK_AHEAD_MAX) group.readState.rewindTo(status.commit);
 }
 

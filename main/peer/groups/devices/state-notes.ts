@@ -28,13 +28,13 @@ export class StateNotes {
   }
 
   /** This device's claim to its key in a group. */
-  claim({ record, status }: Membership): DeviceClaim {
-    return signClaim(this.#deps.deviceStore.state.secret, record.group, status.key);
+  claim({ stored, status }: Membership): DeviceClaim {
+    return signClaim(this.#deps.deviceStore.state.secret, stored.group, status.key);
   }
 
   /** The marks and choices of this device, as they are now. */
-  current({ record, ref, state }: Membership): { marks: ReadMarks; choices: Choices } {
-    const now = this.#deps.store.group(ref) ?? record;
+  current({ stored, ref, state }: Membership): { marks: ReadMarks; choices: Choices } {
+    const now = this.#deps.store.group(ref) ?? stored;
     const { readIn = {}, readPending } = now;
     const readTo = now.readTo ?? 0;
     const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
@@ -52,13 +52,13 @@ export class StateNotes {
    * without a message does not count: each note moves it, and would cause the next one.
    */
   hasUnsentReadMarks(membership: Membership): boolean {
-    const { group, record, siblings, state, status } = membership;
-    if (siblings.length === 0 || record.activeAt === state.told.activeAt) return false;
+    const { group, stored, siblings, state, status } = membership;
+    if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
     const { marks } = this.current(membership);
     const areAllTold =
       status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
     if ((areAllTold || group.readMarkSync.wasLastReadElsewhere) && group.card().unread === 0)
-      state.told = { ...state.told, marks, activeAt: record.activeAt };
+      state.told = { ...state.told, marks, activeAt: stored.activeAt };
     return !isDeepEqual(marks, state.told.marks);
   }
 
@@ -67,7 +67,7 @@ export class StateNotes {
    * Resolves with whether it has.
    */
   async sendIfDue(membership: Membership, withReading: boolean): Promise<boolean> {
-    const { group, peer, record, siblings, state } = membership;
+    const { group, peer, stored, siblings, state } = membership;
     if (siblings.length === 0) return false;
     const device = this.#deps.deviceStore.state.self;
     const { version = 0 } = device;
@@ -79,7 +79,7 @@ export class StateNotes {
       !isDeepEqual(choices, told.choices) ||
       (withReading && this.hasUnsentReadMarks(membership));
     if (!isDue) return false;
-    const activeAt = group.card().unread === 0 ? record.activeAt : told.activeAt;
+    const activeAt = group.card().unread === 0 ? stored.activeAt : told.activeAt;
     const { proof } = this.claim(membership);
     const note: StateNote = { kind: 'state', device, proof, marks, choices };
     const keys = siblings.map(({ key }) => key);
@@ -90,9 +90,9 @@ export class StateNotes {
   }
 
   /** Learns which device a note's author is. A key's first proven claim counts. */
-  identify({ record, state }: Membership, key: PeerKey, { device, proof }: StateNote): void {
+  identify({ stored, state }: Membership, key: PeerKey, { device, proof }: StateNote): void {
     const claim = { id: device.id, proof };
-    if (!(key in state.keys) && isValidClaim(claim, record.group, key)) state.keys[key] = claim;
+    if (!(key in state.keys) && isValidClaim(claim, stored.group, key)) state.keys[key] = claim;
   }
 
   /** Applies another device's note; `seq` is null while it is pending. */

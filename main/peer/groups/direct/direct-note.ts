@@ -7,7 +7,7 @@ export const INVITATION_ALIASES_MAX = 48;
 /** The newest blocks and answers that one note repeats. */
 export const ANSWERS_MAX = 64;
 
-/** See first-texts.ts. Together they fit a note, even as escaped JSON. */
+/** Limits on the texts that travel with an invitation. They keep it within one note, even as escaped JSON. */
 export const FIRST_TEXTS_MAX = 5;
 export const FIRST_TEXT_LENGTH_MAX = 500;
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createDraftFiles } from './draft-files.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 
 const group = 'club';
 const photo = { group, key: 10, name: 'a.jpg', type: '', size: 3, isUnchanged: false, wave: null };
@@ -19,7 +19,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 function start() {
-  const record = { ref: group } as GroupRecord;
+  const record = { ref: group } as GroupSettings;
   return createDraftFiles({
     folderOf: (ref) => join(root, ref),
     group: (ref) => (ref === group ? record : null),

@@ -3,7 +3,7 @@
  * fix end the group locally until the user resolves them outside the app. Pure.
  */
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { FormError, FormField, Identity } from '../../../../shared/ipc/contract.ts';
+import type { FormError, FormField, PeerProfile } from '../../../../shared/ipc/contract.ts';
 import type { FatalCode, PeerError, WarningCode } from '../../../../shared/model.ts';
 import { fatalErrorText, reasonText, versionErrorText } from '../error-text.ts';
 
@@ -18,7 +18,7 @@ export interface FormContext {
 }
 
 /** The values that an error may name. */
-type Where = Pick<Identity, 'id' | 'host' | 'port'>;
+type Where = Pick<PeerProfile, 'id' | 'host' | 'port'>;
 
 /** Failures that no field can fix: they come from the data, the disk or another process. */
 const endings: ReadonlySet<FatalCode | WarningCode> = new Set([

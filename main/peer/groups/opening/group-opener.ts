@@ -9,7 +9,7 @@ import {
   type FormError,
   type GroupPhase,
   type GroupRef,
-  type Identity,
+  type PeerProfile,
   type JoiningPhase,
   leadsToWrongHost,
 } from '../../../../shared/ipc/contract.ts';
@@ -38,7 +38,7 @@ import {
   reopenParams,
 } from './opening.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { UserCommands } from '../user-commands.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
@@ -124,7 +124,10 @@ export interface OpeningAttempt {
 
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
-type Obstacle = Pick<Extract<GroupPhase, { kind: 'joining' }>, 'notice' | 'deadEnd' | 'isHere'>;
+type Obstacle = Pick<
+  Extract<GroupPhase, { kind: 'joining' }>,
+  'notice' | 'deadEnd' | 'isLocalProblem'
+>;
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
 const LEAVE_MAX_MS = 3_500;
@@ -213,11 +216,11 @@ export class GroupOpener {
   /** Opens a stored group, after leaving it if it is open. */
   async reopen(asked: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.leave();
-    const record = this.#record();
-    if (record === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
+    const stored = this.#stored();
+    if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
     if (this.#attempt !== null) return ok(null);
-    return this.open(reopenParams(record, asked));
+    return this.open(reopenParams(stored, asked));
   }
 
   /**
@@ -250,7 +253,7 @@ export class GroupOpener {
     return this.#leaving;
   }
 
-  #record(): GroupRecord | null {
+  #stored(): GroupSettings | null {
     return this.#options.store.group(this.#ref);
   }
 
@@ -341,7 +344,7 @@ export class GroupOpener {
   #onForked({ by, isHere, roots }: Extract<PeerEvent, { kind: 'gone-on' }>): void {
     this.#offeredFork = roots;
     if (isHere) void this.fork('along');
-    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, goneOnBy: by });
+    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
   #onWarning(attempt: OpeningAttempt, error: PeerError): void {
@@ -375,9 +378,9 @@ export class GroupOpener {
       const { deadEnd } = likeliest;
       attempt.obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
     } else if (error.code === 'BROWSERS_FORBIDDEN') {
-      attempt.ban = { notice: warningText(error), isHere: true };
+      attempt.ban = { notice: warningText(error), isLocalProblem: true };
     } else if (['BLOCKED', 'INCOMPLETE'].includes(error.code)) {
-      attempt.obstacle = { notice: warningText(error), isHere: true };
+      attempt.obstacle = { notice: warningText(error), isLocalProblem: true };
     } else {
       // Clock skew still matters once the group is open.
       if (error.code === 'CLOCK') this.#reportError(error);
@@ -419,7 +422,7 @@ export class GroupOpener {
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { opening } = attempt;
     const isWanted = this.#attempt === attempt;
-    const known = this.#record() !== null;
+    const known = this.#stored() !== null;
     if (isWanted) {
       this.#options.log.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
@@ -453,8 +456,8 @@ export class GroupOpener {
     await peer.last.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.opening.fork !== undefined) this.#listener.onForked(peer.status().commit);
-    const record = this.#record();
-    if (record !== null && record.group !== group) {
+    const stored = this.#stored();
+    if (stored !== null && stored.group !== group) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.failed = true;
       await this.#fail(attempt, dataIsGone);
@@ -469,12 +472,12 @@ export class GroupOpener {
     await conversation.begin(peer.last.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(
-      peer.status().topics?.find(({ id }) => id === record?.topic)?.id ?? null,
+      peer.status().topics?.find(({ id }) => id === stored?.topic)?.id ?? null,
     );
     if (attempt !== this.#attempt || attempt.failed) return;
     const name =
-      attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? record?.name ?? '';
-    const self: Identity = { id, name, host, port };
+      attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
+    const self: PeerProfile = { id, name, host, port };
     this.#options.store.rememberGroup({
       // The user may have muted or pinned the group while it was opening.
       ...(this.#options.store.group(this.#ref) ?? {
@@ -489,7 +492,7 @@ export class GroupOpener {
     });
     this.#options.log.info('group-open', { group, id, port });
     const hasWaited =
-      record === null && this.#phase.kind === 'joining' && attempt.opening.isDevice !== true;
+      stored === null && this.#phase.kind === 'joining' && attempt.opening.isDevice !== true;
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();
@@ -512,7 +515,7 @@ export class GroupOpener {
   async #discard({ conversation, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { store, log } = this.#options;
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
-    if (this.#record() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
+    if (this.#stored() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
 import { network } from '#platform/network';
 import type { NewIdentity } from '../../../../shared/ipc/contract.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
 
 /** Form values that are known before the user types. */
@@ -16,7 +16,7 @@ export interface Prefill extends Partial<NewIdentity> {
 export const ALL_INTERFACES = '0.0.0.0';
 
 export async function proposeIdentity(
-  groups: readonly GroupRecord[],
+  groups: readonly GroupSettings[],
   prefill: Prefill,
   accountName: () => string,
 ): Promise<NewIdentity> {

@@ -3,7 +3,7 @@
  * identity, its listen address and how to reach the members. Pure except for random ids.
  */
 import type {
-  Identity,
+  PeerProfile,
   JoiningPhase,
   NewIdentity,
   StartForm,
@@ -14,14 +14,14 @@ import { hasDhtAddress } from '../../addresses.ts';
 import { parseDeviceLink, parseInvite, type Invitation } from '../../keys/invite.ts';
 import type { ForkRequest } from '../../node/membership/fork.ts';
 import { hexOf } from '../../bytes.ts';
-import type { GroupRecord, JoinRecord } from '../settings-schema.ts';
+import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
 import type { JoinRoute } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 /** How a group is to be opened. */
 export interface OpenParams extends JoinRoute {
-  readonly identity: Omit<Identity, 'name'> & {
+  readonly identity: Omit<PeerProfile, 'name'> & {
     /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
   };
@@ -40,7 +40,7 @@ export interface OpenParams extends JoinRoute {
 }
 
 /** Overrides for reopening a stored group. */
-export interface ReopenOverrides extends Partial<Pick<Identity, 'name' | 'host' | 'port'>> {
+export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'host' | 'port'>> {
   /** `[ID:]HOST:PORT` of members, in addition to those stored in the data folder. */
   readonly seeds?: readonly string[];
   /** Whether the peer is reachable over the internet. */
@@ -80,7 +80,7 @@ export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams
 /**
  * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
  */
-export function resumeJoinParams(join: JoinRecord): OpenParams {
+export function resumeJoinParams(join: StoredJoin): OpenParams {
   const { code, host, id, invite, isDevice, name, pickedId = null, seeds } = join;
   const params = joinParams(
     { id: id ?? pickedId, name, host, port: 0 },
@@ -91,10 +91,10 @@ export function resumeJoinParams(join: JoinRecord): OpenParams {
 
 /** Reopens a stored group with its stored values, except for the overrides. */
 export function reopenParams(
-  record: GroupRecord,
+  stored: GroupSettings,
   { seeds = [], anywhere, fork, ...asked }: ReopenOverrides = {},
 ): OpenParams {
-  const { host, id } = record;
+  const { host, id } = stored;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
   // dials them.
   const identity = { id, name: null, host, port: 0, ...asked };

@@ -7,7 +7,7 @@ import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
 import type { GroupArgs, MarkAnswers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
-import type { GroupRecord } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
 export interface GroupMarksOptions {
@@ -28,7 +28,7 @@ export class GroupMarks implements MarkAnswers {
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
-    const pinnedAt = this.#record?.pinnedAt ?? Date.now();
+    const pinnedAt = this.#stored?.pinnedAt ?? Date.now();
     this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
     return null;
   }
@@ -46,20 +46,20 @@ export class GroupMarks implements MarkAnswers {
 
   /** The user has opened the group on purpose. */
   onOpened(): void {
-    if (this.#record?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+    if (this.#stored?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
   }
 
   /** The user has written in the group. */
   onSent(): void {
     this.onOpened();
-    if (this.#record?.isArchived === true) this.#set({ isArchived: false });
+    if (this.#stored?.isArchived === true) this.#set({ isArchived: false });
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
   onReceived({ isMention }: { readonly isMention: boolean }): void {
-    const record = this.#record;
-    if (record?.isArchived !== true) return;
-    const level = notificationLevelAt(record, Date.now()) ?? 'all';
+    const stored = this.#stored;
+    if (stored?.isArchived !== true) return;
+    const level = notificationLevelAt(stored, Date.now()) ?? 'all';
     if (notifies(level, isMention)) this.#set({ isArchived: false });
   }
 
@@ -72,7 +72,7 @@ export class GroupMarks implements MarkAnswers {
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
     const { store, emit } = this.#options;
     if (!isOn) this.removeBookmarks([message]);
-    if (!isOn || this.#record === null || this.saved.includes(message)) return true;
+    if (!isOn || this.#stored === null || this.saved.includes(message)) return true;
     if (store.bookmarks().length >= SAVED_MAX) return false;
     store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
     emit({ kind: 'saved-changed', payload: this.saved });
@@ -89,7 +89,7 @@ export class GroupMarks implements MarkAnswers {
     emit({ kind: 'saved-changed', payload: this.saved });
   }
 
-  get #record(): GroupRecord | null {
+  get #stored(): GroupSettings | null {
     return this.#options.store.group(this.#ref);
   }
 
@@ -103,7 +103,7 @@ export class GroupMarks implements MarkAnswers {
  * The order of the group list: pinned groups in the order of pinning, then the most recently active first, and
  * archived ones last. Null is a group that is being joined, and counts as the most recent.
  */
-export function compareInList(a: GroupRecord | null, b: GroupRecord | null): number {
+export function compareInList(a: GroupSettings | null, b: GroupSettings | null): number {
   const last = Number.MAX_VALUE;
   return (
     Number(a?.isArchived === true) - Number(b?.isArchived === true) ||

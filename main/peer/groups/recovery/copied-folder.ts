@@ -14,14 +14,14 @@ export async function rekeyCopy(
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
   const { lastStatus: last, phase, ref } = group;
-  const record = settings.group(ref);
+  const stored = settings.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
-  if (!isCopy || record === null || last === null) return notReady(t.errors.notOpen);
+  if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await group.opener.leave();
   const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
   if (!id.ok) return notReady(refusalText(id.error));
-  settings.rememberGroup({ ...record, id: id.value });
+  settings.rememberGroup({ ...stored, id: id.value });
   return ok(null);
 }

@@ -8,7 +8,7 @@ import {
   isInviteUsable,
 } from '../../../../shared/model.ts';
 import type { Running } from '../user/running-group.ts';
-import type { KnownFile } from './recovery-store.ts';
+import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /** Null if a new device could get this group back. The history, and the admission, must come from another device. */
 export function obstacleToRecovery({ group, status }: Running): UncoveredGroup | null {
@@ -40,13 +40,16 @@ export async function revokeRecoveryInvites(
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(file: KnownFile, { id, peer }: Running): boolean {
+export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: Running): boolean {
   const newest = file.groups[id]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }
 
 /** The ids of the groups that the file opens, itself or by the notes in those. `isIntact`: the user is in it, and so is the invite. */
-export function reachOf(file: KnownFile, isIntact: (id: string) => boolean): ReadonlySet<string> {
+export function reachOf(
+  file: KnownRecoveryFile,
+  isIntact: (id: string) => boolean,
+): ReadonlySet<string> {
   const intact = Object.entries(file.groups).filter(([id]) => isIntact(id));
   const reached = new Set(
     intact.filter(([, { carriers }]) => carriers.length === 0).map(([id]) => id),

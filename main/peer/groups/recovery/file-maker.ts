@@ -14,7 +14,7 @@ import { notReady } from '../error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
-import type { KnownFile, RecoveryStore } from './recovery-store.ts';
+import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 
 /** The note about a newer group travels in this many others. */
 const CARRIERS = 3;
@@ -25,7 +25,7 @@ export class FileMaker {
   readonly #store: RecoveryStore;
   readonly #devices: Devices;
   /** Made, but not saved yet. */
-  #draft: KnownFile | null = null;
+  #draft: KnownRecoveryFile | null = null;
 
   constructor(store: RecoveryStore, devices: Devices) {
     [this.#store, this.#devices] = [store, devices];
@@ -35,7 +35,7 @@ export class FileMaker {
   async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
-    const draft: KnownFile = { madeAt, box: boxOfSecret(secret), groups: {} };
+    const draft: KnownRecoveryFile = { madeAt, box: boxOfSecret(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;
     for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
@@ -71,7 +71,11 @@ export class FileMaker {
   }
 
   /** Leaves a note with an invite to `newer` in groups that the file opens. */
-  async announce(file: KnownFile, newer: Running, opened: readonly Running[]): Promise<void> {
+  async announce(
+    file: KnownRecoveryFile,
+    newer: Running,
+    opened: readonly Running[],
+  ): Promise<void> {
     const isInFile = ({ id }: Running): number => Number(file.groups[id]?.carriers.length === 0);
     const carriers = asCarriers(opened)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
@@ -91,7 +95,7 @@ export class FileMaker {
   }
 }
 
-function has(file: KnownFile, { id }: Running, invite: string): boolean {
+function has(file: KnownRecoveryFile, { id }: Running, invite: string): boolean {
   return file.groups[id]?.invites.includes(invite) === true;
 }
 

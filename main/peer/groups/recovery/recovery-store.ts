@@ -45,7 +45,7 @@ const schema = v.object({
   withheld: v.optional(v.array(v.string())),
 });
 
-export type KnownFile = v.InferOutput<typeof file>;
+export type KnownRecoveryFile = v.InferOutput<typeof file>;
 export type Restoring = v.InferOutput<typeof restoring>;
 export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
 

@@ -84,7 +84,7 @@ test('if the dead vote is needed, the restored device goes on without it, as the
   const now = performance.now.bind(performance);
   const ahead = vi.spyOn(performance, 'now').mockImplementation(() => now() + 15_000);
   onTestFinished(() => ahead.mockRestore());
-  await until(() => expect(ben.group('Choir').phase).toHaveProperty('goneOnBy'));
+  await until(() => expect(ben.group('Choir').phase).toHaveProperty('forkedBy'));
   valueOf(await ben.group('Choir').forkGroup({ how: 'along' }));
   await Promise.all([fresh.untilSettled('Choir'), ben.untilSettled('Choir')]);
   await until(() => expect(ben.texts('Choir')).toEqual(['back']));

@@ -20,7 +20,7 @@ export const localViews: Pick<ViewClient, 'open'> = {
       failed: (error) => later(() => onFailed(error)),
     });
     return {
-      final: (upTo) => later(() => follower.final(upTo)),
+      commitTo: (upTo) => later(() => follower.commitTo(upTo)),
       erase: (deletions) => follower.erase(deletions),
       ask: (question) => Promise.resolve(follower.answer(question) as never),
       close: () => {

@@ -56,14 +56,14 @@ export class EventBatcher {
 function* withOrderedMerged(events: readonly RendererEvent[]): Generator<RendererEvent> {
   let run: PendingMessage[] = [];
   for (const [at, event] of events.entries()) {
-    if (event.kind !== 'message-ordered') {
+    if (event.kind !== 'message-provisional') {
       yield event;
       continue;
     }
     const [{ group, payload }, next] = [event, events[at + 1]];
     run.push(payload);
-    if (next?.kind === 'message-ordered' && next.group === group) continue;
-    yield run.length === 1 ? event : { kind: 'messages-ordered', group, payload: run };
+    if (next?.kind === 'message-provisional' && next.group === group) continue;
+    yield run.length === 1 ? event : { kind: 'messages-provisional', group, payload: run };
     run = [];
   }
 }

@@ -43,7 +43,7 @@ import {
   startParams,
 } from '../opening/opening.ts';
 import { MessageListings } from '../overview/message-listings.ts';
-import type { JoinRecord } from '../settings-schema.ts';
+import type { StoredJoin } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { UserState } from '../user-state.ts';
 import { ComposerState } from './composer-state.ts';
@@ -91,7 +91,7 @@ const alarmMaxMs = 2 ** 30;
 /** Events after which the counts in the peer's status have changed without a status event. */
 const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
-  'message-ordered',
+  'message-provisional',
   'rows-changed',
 ]);
 
@@ -513,7 +513,7 @@ export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupList
   }
 
   /** The unfinished joins to the group of this link. */
-  #joinsTo(link: string | null): readonly JoinRecord[] {
+  #joinsTo(link: string | null): readonly StoredJoin[] {
     const id = inviteGroupId(link);
     if (id === null) return [];
     return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);

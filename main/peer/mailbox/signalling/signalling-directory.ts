@@ -13,7 +13,7 @@ import { memberTagOf } from './signals.ts';
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
 
-export type Device = Pick<MailDevice, 'box' | 'nostr'>;
+export type DeviceKeys = Pick<MailDevice, 'box' | 'nostr'>;
 
 export interface SignallingDirectory {
   readonly relays: () => readonly string[];
@@ -24,9 +24,9 @@ export interface SignallingDirectory {
   /** The invites with which a browser could join now. */
   readonly openInvites: () => readonly Rendezvous[];
   /** The devices of the other current members. */
-  readonly members: () => readonly Device[];
+  readonly members: () => readonly DeviceKeys[];
   /** Those of them that are no browsers. */
-  readonly computers: () => readonly Device[];
+  readonly computers: () => readonly DeviceKeys[];
   /** This computer's place among those that are online together, from 0. The leader is first. */
   readonly turn: () => { readonly place: number; readonly of: number };
 }

@@ -134,7 +134,7 @@ export class MessageCommands implements MessageAnswers {
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
   #inTopic(record: Content, topic: MessageContext['topic']): Content {
-    const filed = record.ok ? this.#deps.topics.file(topic) : record;
+    const filed = record.ok ? this.#deps.topics.enqueueFiling(topic) : record;
     return filed.ok ? record : filed;
   }
 

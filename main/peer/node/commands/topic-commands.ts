@@ -93,7 +93,7 @@ export class TopicCommands implements TopicAnswers {
   }
 
   /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
-  file(wanted: TopicRef | undefined): Result<unknown, PeerError> {
+  enqueueFiling(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#target(wanted);
     if (topic.ok) void this.#deps.outbox.send(FILING, encodeFiling({ topic: topic.value }));

@@ -280,8 +280,8 @@ export class AdmissionControl {
     if (this.#roster.isMember(key)) return null;
     const isOtherFork = theirs !== null && !bytesEqual(theirs, this.#group.id);
     // A claimed admission at or below the commit index would be in the roster if it were true.
-    const isRead = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
-    if (isRead && !isOtherFork) return NOT_INVITED;
+    const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
+    if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
     const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
     const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
     // A peer from before a fork is only told of the fork, and gets no connection.
@@ -440,7 +440,7 @@ export class AdmissionControl {
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return this.#refusalFor(problem, admission);
       if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
-      if (!(await this.#record(remote, admission))) return WAIT;
+      if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
     await this.#decision(who);
@@ -450,7 +450,10 @@ export class AdmissionControl {
   }
 
   /** A learner's record must follow its admission at once: see `LearnerDirectory`. */
-  #record({ features = 0, peer }: AuthenticatedPeer, admission: Admission): Promise<boolean> {
+  #writeAdmission(
+    { features = 0, peer }: AuthenticatedPeer,
+    admission: Admission,
+  ): Promise<boolean> {
     const written = this.#deps.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
     if (saysLearner(features)) {
       void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));

@@ -21,7 +21,7 @@ import {
 import type { Place, Row } from '../../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
-export type RowRecord = [
+export type StoredRow = [
   place: Place,
   seq: number,
   id: Uint8Array,
@@ -88,7 +88,7 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
 ]);
 
 /** The record of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
-export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): RowRecord {
+export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): StoredRow {
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
   const signed = [KINDS.indexOf(row.kind), keyBytes(row.author), entry.sentAt] as const;
@@ -109,7 +109,7 @@ function jsonOf(fields: object): string | null {
   return Object.keys(fields).length === 0 ? null : JSON.stringify(fields);
 }
 
-export function rowOf(record: RowRecord): Row {
+export function rowOf(record: StoredRow): Row {
   const [place, seq, id, kind, author, sentAt, body, , more, topic] = record;
   const base = {
     place,
