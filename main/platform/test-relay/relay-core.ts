@@ -324,7 +324,7 @@ function idOf({ content, created_at, kind, pubkey, tags }: Omit<NostrEvent, 'id'
     .digest('hex');
 }
 
-function isSigned(event: NostrEvent): boolean {
+export function isSigned(event: NostrEvent): boolean {
   const bytes = (hex: string): Uint8Array => Buffer.from(hex, 'hex');
   return (
     idOf(event) === event.id &&
@@ -336,7 +336,7 @@ function isEphemeral({ kind }: NostrEvent): boolean {
   return kind >= 20_000 && kind < 30_000;
 }
 
-function tagValue({ tags }: NostrEvent, name: string): string | undefined {
+export function tagValue({ tags }: NostrEvent, name: string): string | undefined {
   const tag = tags.find(([first]) => first === name);
   return tag === undefined ? undefined : (tag[1] ?? '');
 }
