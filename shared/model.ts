@@ -5,7 +5,7 @@
  */
 import type { Features } from './features.ts';
 import type { GroupInfoView, PictureView } from './group-info/views.ts';
-import type { MailboxStatus, MailDelivery } from './mailbox/status.ts';
+import type { FileMail, MailboxStatus, MailDelivery } from './mailbox/status.ts';
 import type { Payload } from './record/payload.ts';
 import type { Result } from './result.ts';
 
@@ -462,7 +462,7 @@ export interface FileState {
   readonly here: number;
   /** The file is being downloaded from any peer that has it. */
   readonly isWanted: boolean;
-  /** Number of connected peers that have part of the file, among those asked. */
+  /** Number of connected peers that have part of the file, among those asked; 1 while a file server delivers it. */
   readonly sources: number;
   /** The file is downloaded only on request, because the user deleted the local copy or the disk quota is full. */
   readonly isHeldBack: boolean;
@@ -470,10 +470,12 @@ export interface FileState {
   readonly isHeard: boolean;
   /** Other members, online or offline, known to have the complete file. */
   readonly holders: readonly PeerKey[];
-  /** The local user sent the file, and no other member has received all of it yet. */
+  /** The local user sent the file, no other member has received all of it yet, and it is not on two file servers. */
   readonly isUndelivered: boolean;
   /** How often the file was found corrupt and repaired since the group was opened. */
   readonly repairs: number;
+  /** Absent unless the group has file servers. */
+  readonly mail?: FileMail;
 }
 
 /** The events that a node emits to its host (app or CLI), in order. */

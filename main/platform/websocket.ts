@@ -33,8 +33,9 @@ export const webSockets: WebSockets = {
 export async function publicAddressesOf(
   { hostname, protocol }: URL,
   resolve: Resolve,
+  secureProtocol = 'wss:',
 ): Promise<LookupAddress[] | null> {
-  if (protocol !== 'wss:') return null;
+  if (protocol !== secureProtocol) return null;
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
   const family = isIP(host);
   const found = family === 0 ? await resolve(host) : [{ address: host, family }];

@@ -230,6 +230,7 @@ function* neededBy({ author, device = author, said }: BacklogItem): Generator<st
 
 const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([
   'appointment',
+  'file-servers',
   'hiding',
   'mailbox',
   'removal',

@@ -80,14 +80,18 @@ export class MailDirectory {
     if (payload?.kind !== 'mailbox') return false;
     this.#pending.delete(entry.id);
     if (rights.mayFinallyChooseRelays(entry.author, entry.seq))
-      this.#committed.push({ relays: payload.relays, record: detachedCopy(entry), seq: entry.seq });
+      this.#committed.push({
+        relays: payload.relays,
+        record: retainableCopy(entry),
+        seq: entry.seq,
+      });
     return true;
   }
 
   applyPending(message: Message): boolean {
     const payload = this.#payloadOf(message);
     if (payload?.kind === 'mailbox') {
-      const record = detachedCopy(message);
+      const record = retainableCopy(message);
       this.#pending.set(message.id, { relays: payload.relays, record, seq: null });
     } else if (payload?.kind === 'mailbox-key' && !this.#appliedKeys.has(message.id)) {
       this.#appliedKeys.set(message.id, this.#publish(message, payload.keys, null));
@@ -184,6 +188,6 @@ function changeOf({ record, seq }: Chosen, pending: () => readonly Message[]): R
 }
 
 /** An entry's body is a slice of a large buffer, which a retained record would keep alive. */
-function detachedCopy(message: Message): Message {
+export function retainableCopy(message: Message): Message {
   return { ...messageOf(message), body: Uint8Array.from(message.body) };
 }

@@ -2,7 +2,6 @@
  * Holds committed entries that came by mail until a checkpoint covers them. Entries are found from a checkpoint's hash
  * backwards, so one member's forged run can't displace another member's true one.
  */
-import { must } from '../assert.ts';
 import type { PeerKey, Seq } from '../model.ts';
 import { bytesEqual, type ChainHash, type Entry, type Position } from '../protocol/types.ts';
 import type { CommitClaim } from '../record/mailbox.ts';
@@ -28,6 +27,12 @@ function keyOf(hash: Uint8Array): string {
   return String.fromCharCode(...hash);
 }
 
+export function isHashChain(chainHash: ChainHash, { entries, prevHash }: EntryRun): boolean {
+  return entries.every((entry, i) =>
+    bytesEqual(chainHash(entries[i - 1]?.hash ?? prevHash, entry), entry.hash),
+  );
+}
+
 export class EntryBuffer {
   readonly #chainHash: ChainHash;
   readonly #byHash = new Map<string, Linked>();
@@ -44,14 +49,10 @@ export class EntryBuffer {
   }
 
   /** Returns false, and adds nothing, unless the run is a hash chain. */
-  addRun({ entries, prev, prevHash }: EntryRun): boolean {
-    const before = [{ ...prev, hash: prevHash }, ...entries];
-    const links = entries.map((entry, i) => ({ entry, last: must(before[i], 'one longer') }));
-    if (
-      !links.every(({ entry, last }) => bytesEqual(this.#chainHash(last.hash, entry), entry.hash))
-    )
-      return false;
-    for (const { entry, last } of links) {
+  addRun(run: EntryRun): boolean {
+    if (!isHashChain(this.#chainHash, run)) return false;
+    for (const [i, entry] of run.entries.entries()) {
+      const last = run.entries[i - 1] ?? { ...run.prev, hash: run.prevHash };
       const key = keyOf(entry.hash);
       this.#remove(key);
       this.#byHash.set(key, {

@@ -2,11 +2,11 @@
  * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
  * The sender's identity key signs these bytes. A later version may append fields.
  *
- *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs
  */
 import { type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../protocol/types.ts';
-import { ByteReader } from '../protocol/wire/byte-reader.ts';
+import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import {
   HASH_BYTES,
@@ -27,6 +27,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type PushSection, readPushSection, writePushSection } from '../push/section.ts';
 import { type CommitClaim, encodeCommitClaim } from '../record/mailbox.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
+import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
 
 const GROUP_BYTES = 16;
 /** Recipients are named by the beginning of their keys. That only serves the indicator "left for". */
@@ -93,8 +94,9 @@ export interface Letter {
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
   readonly welcome: Welcome | null;
-  /** Missing in the letters of older apps. */
+  /** Both are missing in the letters of older apps. `blobs` is written only after `push`. */
   readonly push?: PushSection;
+  readonly blobs?: BlobSection;
 }
 
 export function recipientOf(key: PeerKey): number {
@@ -122,11 +124,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
   w.u16(letter.recipients.length);
   for (const recipient of letter.recipients) w.u32(recipient);
   writeReceipt(w, letter.receipt);
-  writeOptional(w, letter.run, ({ entries, prev, prevHash }) => {
-    writePosition(w, prev);
-    w.bytes(prevHash);
-    writeEntries(w, prev, entries);
-  });
+  writeOptional(w, letter.run, (run) => writeRun(w, run));
   const checkpoints = letter.checkpoints.slice(-CHECKPOINTS_MAX);
   w.u8(checkpoints.length);
   for (const checkpoint of checkpoints) writeCheckpoint(w, checkpoint);
@@ -139,6 +137,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
     writeMemberRows(w, members);
   });
   if (letter.push !== undefined) writePushSection(w, letter.push);
+  if (letter.push !== undefined && letter.blobs !== undefined) writeBlobSection(w, letter.blobs);
   return w.take();
 }
 
@@ -159,6 +158,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
       ? { credentials: r.bytes(r.u32()), hasHistory: r.flag(), members: readMemberRows(r) }
       : null,
     ...(r.remaining > 0 && { push: readPushSection(r) }),
+    ...(r.remaining > 0 && { blobs: readBlobSection(r) }),
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }
@@ -191,6 +191,24 @@ function readReceipt(r: ByteReader): Receipt {
     wantsRefill: r.flag(),
     readTo: r.u53(),
   };
+}
+
+/** The content of one part of a history's sealed blob. */
+export function encodeRun(run: EntryRun): Uint8Array {
+  const w = new ByteWriter();
+  writeRun(w, run);
+  return w.take();
+}
+
+/** Null if malformed. */
+export function decodeRun(bytes: Uint8Array): EntryRun | null {
+  return decodeWhole(bytes, readRun);
+}
+
+function writeRun(w: ByteWriter, { entries, prev, prevHash }: EntryRun): void {
+  writePosition(w, prev);
+  w.bytes(prevHash);
+  writeEntries(w, prev, entries);
 }
 
 function readRun(r: ByteReader): EntryRun {

@@ -22,6 +22,7 @@ export type MailTask =
   | 'welcome'
   | 'ring'
   | 'subscriptions'
+  | 'blobs'
   | 'repair'
   | 'copy'
   | 'receipt';

@@ -53,6 +53,8 @@ export interface Situation {
   /** It posts for the peers that it is connected to. */
   readonly isPoster: boolean;
   readonly ringDuty: RingDuty;
+  /** Its blob section has an offer or a request that the others wait for. */
+  readonly hasBlobNews: boolean;
   /** It is about to stop, so nothing waits. */
   readonly isFlushing: boolean;
   /** Those of `MailMachine.relays`. */
@@ -110,6 +112,7 @@ export class Planner {
       (yield* this.#news()) ??
       this.#welcome() ??
       this.#push() ??
+      this.#blobNews() ??
       (yield* this.#repair()) ??
       (yield* this.#copy()) ??
       this.#receipt();
@@ -173,6 +176,12 @@ export class Planner {
     return isReady && (isFresh || this.#hasSpareTokens())
       ? { kind: 'receipt', task: 'subscriptions', relays }
       : null;
+  }
+
+  #blobNews(): Job | null {
+    const isReady =
+      this.#isReady('blobs', this.#situation.hasBlobNews, 0) && this.#hasSpareTokens();
+    return isReady ? { kind: 'receipt', task: 'blobs', relays: this.#parts.group.relays } : null;
   }
 
   *#repair(): Planning<Job | null> {

@@ -46,8 +46,14 @@ export interface MailboxStatus {
   readonly relays: readonly RelayStatus[];
   /** Members that mail can't reach: their app is older, stays out, or has not connected since the mailbox was switched on. */
   readonly unreachable: readonly string[];
-  /** The user's messages and other acts, such as a removal, that an absent member lacks, and that are not on two relays yet. */
+  /** The user's messages and other acts, such as a removal, that an absent member lacks, and that are not on two relays yet. Files on their way to the servers count too. */
   readonly unposted: number;
+  /** The group's file servers. Absent until an admin has decided. */
+  readonly fileServers?: readonly string[];
+  /** This peer is exchanging a file or a history with the servers. */
+  readonly isTransferring?: true;
+  /** While the history is being loaded from a file server: how much is done, from 0 to 1. */
+  readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
   /** A member's phone has no push forwarder, so only a computer rings for its messages. */
@@ -68,6 +74,31 @@ export interface MailDelivery {
   /** These members' receipts or heartbeats show that they have stored it. */
   readonly deliveredTo: readonly string[];
 }
+
+interface FileReach {
+  /** How many servers have served all of the file back. */
+  readonly copies: number;
+  /** The devices that have reported a whole copy. */
+  readonly receivedBy: readonly string[];
+  /** The other devices, without those that are known to need a connection for it. */
+  readonly awaitedBy: readonly string[];
+}
+
+/**
+ * A file's way through the group's file servers. For a file that the user has sent within two weeks:
+ * - `unneeded`: no absent device lacks it, so it was not uploaded.
+ * - `refused`: too few servers have taken it, and the upload is retried.
+ *
+ * For a wanted file that no connected peer has:
+ * - `not-uploaded`, `gone`: no server has it yet, or any more. The next holder that comes online uploads it.
+ * - `unreachable`: no server answers.
+ * - `metered`: it is large, and waits for an unmetered connection or the user's request.
+ */
+export type FileMail =
+  | ({ readonly kind: 'uploading'; readonly fraction: number } & FileReach)
+  | ({ readonly kind: 'stored' | 'unneeded' | 'refused' } & FileReach)
+  | { readonly kind: 'downloading' | 'not-uploaded' | 'gone' | 'unreachable' | 'metered' }
+  | { readonly kind: 'too-large' };
 
 /** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
 export const INVITE_GRACE_MS = 3 * 86_400_000;

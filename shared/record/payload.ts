@@ -38,6 +38,12 @@ import {
 } from './contents.ts';
 import { deletionTargetOf } from './device-deletion.ts';
 import {
+  type BlobPointer,
+  decodeBlobPointer,
+  decodeFileServerChoice,
+  type FileServerChoice,
+} from './file-servers.ts';
+import {
   type BrowserPolicy,
   decodeBrowserPolicy,
   decodeLearner,
@@ -75,6 +81,7 @@ import {
   ADMIN_MOVE,
   ADMISSION,
   APPOINTMENT,
+  BLOB_POINTER,
   BROWSERS,
   CHECKPOINT,
   CLOSING,
@@ -84,6 +91,7 @@ import {
   EDIT,
   FEATURES,
   FILE,
+  FILE_SERVERS,
   FILING,
   GROUP_INFO,
   GROUP_NAME,
@@ -176,6 +184,9 @@ export type Payload =
   | { readonly kind: 'features'; readonly features: Features }
   /** Names the mailbox's relays, if the author is an admin. */
   | ({ readonly kind: 'mailbox' } & RelayChoice)
+  /** Names the file servers, if the author is an admin. */
+  | ({ readonly kind: 'file-servers' } & FileServerChoice)
+  | ({ readonly kind: 'blob-pointer' } & BlobPointer)
   /** Null withdraws the author's keys. */
   | { readonly kind: 'mailbox-key'; readonly keys: MailKeys | null }
   | ({ readonly kind: 'checkpoint' } & CommitClaim)
@@ -333,6 +344,10 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return as('features', decodeFeatures(content));
     case MAILBOX:
       return as('mailbox', decodeRelayChoice(content));
+    case FILE_SERVERS:
+      return as('file-servers', decodeFileServerChoice(content));
+    case BLOB_POINTER:
+      return as('blob-pointer', decodeBlobPointer(content));
     case MAILBOX_KEY:
       return as('mailbox-key', decodeMailKeys(content));
     case LEARNER:

@@ -119,6 +119,10 @@ export const GROUP_INFO = 94;
 export const ADMIN_GROUP_INFO = 95;
 /** Sets or removes the author's picture. */
 export const MEMBER_PICTURE = 96;
+/** An admin names the group's file servers (file-servers.ts). */
+export const FILE_SERVERS = 97;
+/** Names the sealed blob with a message's file. It outlives the message, and so tells its author what to delete on the servers. */
+export const BLOB_POINTER = 98;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;

@@ -234,6 +234,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'mailbox-key':
       case 'checkpoint':
       case 'learner':
+      case 'file-servers':
+      case 'blob-pointer':
       case 'browsers':
       case 'filing':
       case 'topic':

@@ -208,6 +208,8 @@ function foldMessage(
     case 'features':
     case 'mailbox-key':
     case 'checkpoint':
+    case 'file-servers':
+    case 'blob-pointer':
     case 'browsers':
     case 'filing':
     case 'topic':

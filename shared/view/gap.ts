@@ -42,6 +42,8 @@ const CAUSES = {
   'mailbox-key': 'features',
   checkpoint: 'member',
   learner: 'member',
+  'file-servers': 'other',
+  'blob-pointer': 'other',
   browsers: 'other',
 } as const satisfies Record<Payload['kind'], string>;
 

@@ -52,6 +52,8 @@ import {
   isErased,
   LINK_PREVIEW,
   LIST,
+  BLOB_POINTER,
+  FILE_SERVERS,
   MAILBOX,
   MAILBOX_KEY,
   MEMBER_NAME,
@@ -71,6 +73,7 @@ import {
 import { encodeFiling, encodeMove, encodeTopicAction } from '../../../shared/record/topic.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
+import { encodeBlobPointer, encodeFileServerChoice } from '../../../shared/record/file-servers.ts';
 
 const group = new Uint8Array(16).fill(7);
 const saying = { group, author: keyOf(1), after: idOf(1), sentAt: 1_800_000_000_000 };
@@ -194,6 +197,8 @@ function mailboxRecords(): readonly Uint8Array[] {
   return [
     record(MAILBOX, encodeRelayChoice({ relays: ['wss://relay.example/a', 'ws://[::1]:7447'] })),
     record(MAILBOX, encodeRelayChoice({ relays: [] })),
+    record(FILE_SERVERS, encodeFileServerChoice({ servers: ['https://files.example'] })),
+    record(BLOB_POINTER, encodeBlobPointer({ target: idOf(4), parts: ['ab'.repeat(32)] })),
     record(MAILBOX_KEY, encodeMailKeys(keys)),
     record(MAILBOX_KEY, encodeMailKeys(null)),
     record(CHECKPOINT, encodeCommitClaim({ seq: 7, hash: new Uint8Array(32).fill(6) })),
@@ -266,6 +271,10 @@ function contentOf(said: Payload, type: number): Uint8Array | null {
       return encodeMailKeys(said.keys);
     case 'learner':
       return encodeLearner(said);
+    case 'file-servers':
+      return encodeFileServerChoice(said);
+    case 'blob-pointer':
+      return encodeBlobPointer(said);
     case 'browsers':
       return encodeBrowserPolicy(said);
     case 'checkpoint':

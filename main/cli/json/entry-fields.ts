@@ -150,6 +150,10 @@ function groupRecordFields(
       return { belonging: payload.kind };
     case 'mailbox':
       return { mailbox: 'relays', relays: payload.relays };
+    case 'file-servers':
+      return { mailbox: 'file-servers', servers: payload.servers };
+    case 'blob-pointer':
+      return { mailbox: 'blob' };
     case 'mailbox-key':
       return { mailbox: 'key' };
     case 'checkpoint':

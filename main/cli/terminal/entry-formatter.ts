@@ -182,6 +182,12 @@ function plainRecordText(
       return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
     case 'browsers':
       return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
+    case 'file-servers':
+      return payload.servers.length === 0
+        ? ' switched the file servers off'
+        : ' chose file servers';
+    case 'blob-pointer':
+      return ' left a file on the file servers';
     case 'checkpoint':
       return ' vouched for a new voter';
     case 'features':

@@ -222,7 +222,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lists,
     metadata,
     outbox,
-    reduced: new ReducedPictures({ additions, history, lifecycle, outbox, status }),
+    reduced: new ReducedPictures({
+      additions,
+      history,
+      lifecycle,
+      outbox,
+      status,
+      isMailedWhole: (message) => mailbox.carriesFile(message),
+    }),
     status,
     topics,
   });
@@ -252,6 +259,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     access,
     core,
     detached,
+    files,
     folder: options.data,
     forkOffers,
     greetings,

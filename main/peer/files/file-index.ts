@@ -2,11 +2,12 @@
  * The files that a group's undeleted records reference, by message id and by digest, and which of them download automatically:
  * recent ones of up to 100 MB, or all of them on a peer that archives the group's files.
  */
+import { must } from '../../../shared/assert.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
-import { FILE } from '../../../shared/record/record.ts';
+import { decodeRecord, FILE } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import { KnownFile } from './known-file.ts';
 
@@ -21,7 +22,20 @@ export interface IndexedRecord {
   readonly known: KnownFile;
 }
 
+/** What one undeleted message says about its file. */
+export interface SentFile {
+  readonly message: MessageId;
+  readonly author: PeerKey;
+  readonly sentAt: number;
+  readonly digest: string;
+  readonly size: number;
+  /** The record's random salt. */
+  readonly salt: Uint8Array;
+}
+
 export class FileIndex {
+  readonly #sent = new Map<MessageId, SentFile>();
+  readonly #deleted = new Set<MessageId>();
   readonly #digests = new Map<MessageId, string>();
   readonly #files = new Map<string, KnownFile>();
   /** The records of the current pictures of the group and its members, each with its author. */
@@ -39,6 +53,20 @@ export class FileIndex {
     return this.#files;
   }
 
+  /** By message, in the order of arrival. The pictures of the group and its members are not among them. */
+  get sent(): ReadonlyMap<MessageId, SentFile> {
+    return this.#sent;
+  }
+
+  /** The messages that have left {@link sent} in this run. */
+  get deleted(): ReadonlySet<MessageId> {
+    return this.#deleted;
+  }
+
+  sentWith(digest: string): readonly SentFile[] {
+    return (this.#files.get(digest)?.messages ?? []).flatMap((id) => this.#sent.get(id) ?? []);
+  }
+
   digestOf(message: MessageId): string | undefined {
     return this.#digests.get(message);
   }
@@ -46,10 +74,15 @@ export class FileIndex {
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
   add(message: Message): IndexedRecord | null {
     if (message.body[0] !== FILE || this.#digests.has(message.id)) return null;
+    // A pending message stays whole in memory after its deletion, and is seen again when it becomes final.
+    if (this.#deleted.has(message.id)) return null;
     const payload = payloadOf(message.body);
     if (payload.kind !== 'text' || payload.file === undefined) return null;
     const { digest, size } = payload.file;
-    this.#digests.set(message.id, digest);
+    const { author, id, sentAt } = message;
+    const salt = Uint8Array.from(must(decodeRecord(message.body), 'it has a payload').salt);
+    this.#sent.set(id, { message: id, author, sentAt, digest, size, salt });
+    this.#digests.set(id, digest);
     const known = this.#files.get(digest) ?? new KnownFile();
     this.#files.set(digest, known);
     known.note(message.id, { author: message.author, size, isAutoDownload: false });
@@ -84,6 +117,7 @@ export class FileIndex {
     if (known?.authorOf(id) !== by) return null;
     this.#digests.delete(id);
     this.#pictures.delete(id);
+    if (this.#sent.delete(id)) this.#deleted.add(id);
     known.forget(id);
     if (!known.isReferenced) this.#files.delete(digest);
     return { digest, known };

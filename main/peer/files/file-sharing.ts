@@ -7,6 +7,7 @@ import { runtime } from '#platform/runtime';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { COPIES } from '../../../shared/mailbox/state.ts';
 import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -30,6 +31,7 @@ import { FileExchange } from './exchange.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
+import type { FileMailer, LocalFiles } from './mail-port.ts';
 import { MarkerFiles } from './marker-files.ts';
 import { DeliveryPoller } from './receipts.ts';
 
@@ -101,6 +103,7 @@ export class FileSharing implements QuotaTenant {
   #backlog: (() => void)[] | null = [];
   #endLoad: () => void = () => undefined;
   #isClosed = false;
+  #mailer: FileMailer | null = null;
   #pictures: readonly PictureRecord[] = [];
 
   constructor(deps: FileSharingDeps) {
@@ -153,6 +156,20 @@ export class FileSharing implements QuotaTenant {
     this.#endLoad();
   }
 
+  /** Null detaches the mailbox. Resolves after the load; with null if the group is closed by then. */
+  async setMailer(mailer: FileMailer | null): Promise<LocalFiles | null> {
+    this.#mailer = mailer;
+    await this.loaded;
+    return (
+      this.#components && {
+        ...this.#components,
+        index: this.#index,
+        stored: (digest) => void this.#noteStored(digest, null),
+        mailChanged: (digest) => this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
+      }
+    );
+  }
+
   get #isOver(): boolean {
     return this.#isClosed || this.#deps.isOver();
   }
@@ -179,6 +196,7 @@ export class FileSharing implements QuotaTenant {
       first: Number.parseInt(this.#deps.self.slice(0, 8), 16),
       known: (digest) => this.#index.files.get(digest),
       heard: (digest, key, hasAll) => {
+        if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest) || this.#isLearner(key)) return;
         if (holders.note(digest, key, hasAll, this.#isOwn(digest)))
           this.#changes.add(digest, 'holders');
@@ -401,17 +419,20 @@ export class FileSharing implements QuotaTenant {
       this.#quota.isFull &&
       (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;
     const holders = components?.holders.of(digest, known?.authors ?? []) ?? [];
+    const mail = this.#mailer?.mailOf(digest) ?? null;
+    const isOnServers = mail?.kind === 'stored' && mail.copies >= COPIES;
     return {
       digest,
       size: holding?.size ?? known?.size ?? 0,
       here: holding?.bytes ?? 0,
       isWanted: components?.exchange.isWanted(digest) === true,
-      sources: components?.exchange.sourcesOf(digest) ?? 0,
+      sources: mail?.kind === 'downloading' ? 1 : (components?.exchange.sourcesOf(digest) ?? 0),
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
       isHeard: this.#isOwn(digest) || this.#isPlayed(digest),
       holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
-      isUndelivered: components?.holders.undelivered.has(digest) === true,
+      isUndelivered: components?.holders.undelivered.has(digest) === true && !isOnServers,
       repairs: known?.repairs ?? 0,
+      ...(mail !== null && { mail }),
     };
   }
 
@@ -419,7 +440,10 @@ export class FileSharing implements QuotaTenant {
   get undelivered(): number {
     const since = wallNow() - RECENT_FILE_MS;
     return [...(this.#components?.holders.undelivered ?? [])].filter(
-      (digest) => this.#isHere(digest) && (this.#index.files.get(digest)?.sentAt ?? 0) > since,
+      (digest) =>
+        this.#isHere(digest) &&
+        (this.#index.files.get(digest)?.sentAt ?? 0) > since &&
+        this.#stateOf(digest).isUndelivered,
     ).length;
   }
 
@@ -553,6 +577,7 @@ export class FileSharing implements QuotaTenant {
   #changed(digest: string): void {
     this.#components?.downloads.count(digest);
     this.#changes.add(digest, 'bytes');
+    this.#mailer?.onFileChanged();
   }
 }
 

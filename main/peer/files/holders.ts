@@ -42,6 +42,10 @@ export class HolderRegistry {
     this.#files.change([], digest + UNDELIVERED);
   }
 
+  markDelivered(digest: string): void {
+    if (this.#undelivered.delete(digest)) this.#files.change([digest + UNDELIVERED], null);
+  }
+
   /**
    * Records whether a member has a complete copy. `isOwn`: this user sent the file. Returns whether anything changed.
    */

@@ -43,6 +43,10 @@ export class KnownFile {
     return this.#records.size > 0;
   }
 
+  get messages(): readonly MessageId[] {
+    return [...this.#records.keys()];
+  }
+
   authorOf(id: MessageId): PeerKey | undefined {
     return this.#records.get(id)?.author;
   }

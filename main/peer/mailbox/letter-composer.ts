@@ -1,9 +1,11 @@
 /** Composes this peer's letters from its log and its pending records. The state machine decides what goes in. */
+import { HAS_MAX, WANTS_MAX } from '../../../shared/mailbox/blob-section.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import {
   type SignedCheckpoint,
   checkpointSignedBytes,
   encodeLetter,
+  type EntryRun,
   type Letter,
   recipientOf,
 } from '../../../shared/mailbox/letter.ts';
@@ -135,7 +137,7 @@ export class LetterComposer {
   /** Asks the state machine what to post, and reads the entries that it wants to see. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<Situation, 'isFlushing' | 'relays' | 'ringDuty'>,
+    given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'ringDuty'>,
   ): Promise<Decision> {
     const { detached, roster, state, store } = this.#deps;
     const heads = (pending.length === 0 ? [] : roster.absent)
@@ -146,6 +148,7 @@ export class LetterComposer {
       LETTER_OVERHEAD +
       encodeLetter(blank).length +
       RUN_OVERHEAD +
+      (roster.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
       PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
@@ -158,7 +161,7 @@ export class LetterComposer {
       committed,
       hasQuorum,
       isPoster,
-      canWelcome: commit > 0,
+      canWelcome: commit > 0 && commit >= state.data.seen,
       readTo: blank.receipt.readTo,
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },
@@ -171,22 +174,26 @@ export class LetterComposer {
     return step.value;
   }
 
+  /** Consecutive committed entries with their predecessor's hash. Null if there are none, or the store is closed. */
+  async runOf(entries: readonly Entry[]): Promise<EntryRun | null> {
+    const { group, store } = this.#deps;
+    const [first] = entries;
+    if (first === undefined || group.current === null) return null;
+    if (first.seq === 1)
+      return { prev: POSITION_ZERO, prevHash: groupHash(sha256, group.current.origin), entries };
+    const [before] = await store.readEntries({
+      from: first.seq - 1,
+      to: first.seq - 1,
+      bytesMax: 1,
+    });
+    if (before === undefined) return null;
+    return { prev: { epoch: before.epoch, seq: before.seq }, prevHash: before.hash, entries };
+  }
+
   /** Adds consecutive committed entries, and a checkpoint for the last one. */
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
-    const { group, store } = this.#deps;
-    const [first, last] = [entries[0], entries.at(-1)];
-    if (first === undefined || last === undefined || group.current === null) return letter;
-    const [before] =
-      first.seq === 1
-        ? []
-        : await store.readEntries({ from: first.seq - 1, to: first.seq - 1, bytesMax: 1 });
-    if (first.seq > 1 && before === undefined) return letter;
-    const prev = before === undefined ? POSITION_ZERO : { epoch: before.epoch, seq: before.seq };
-    const run = {
-      prev,
-      prevHash: before?.hash ?? groupHash(sha256, group.current.origin),
-      entries,
-    };
+    const [run, last] = [await this.runOf(entries), entries.at(-1)];
+    if (run === null || last === undefined) return letter;
     const own = this.checkpointsAt(letter.group, last).filter(
       ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),
     );
@@ -198,6 +205,8 @@ export class LetterComposer {
 const RUN_OVERHEAD = 272;
 /** A push section may name each device as rung, and its subscription as held. */
 const PUSH_BYTES_EACH = 8;
+const EMPTY_BLOB_SECTION_BYTES = 9;
+const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);
 
 /**
  * The replica holds a deleted pending message whole until it is final. A letter must not carry its text again. An unsigned

@@ -26,6 +26,7 @@ import {
 } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
+import type { MailStore } from './mail-store.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
@@ -42,6 +43,7 @@ export interface MailAdmitterDeps {
   readonly outbox: Outbox;
   readonly roster: Pick<MailRoster, 'isShutOut' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
+  readonly state: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
   /** A request was refused, because its invite has ended. */
@@ -80,9 +82,9 @@ export class MailAdmitter {
 
   /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
   tags(): readonly string[] {
-    const { core, group } = this.#deps;
+    const { core, group, state } = this.#deps;
     const { current, roster } = group;
-    const hasHistory = (core.replica?.inspect().commitIndex ?? 0) > 0;
+    const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
     const wall = wallNow();
     const unexpired = [...(roster?.invites.values() ?? [])].filter(
       ({ until }) => until === 0 || until > wall - INVITE_GRACE_MS,

@@ -11,6 +11,7 @@ import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
 import { envelopeCapacity, type Sealer } from './envelope.ts';
+import type { BlobService } from './file-servers/blob-service.ts';
 import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
@@ -28,12 +29,14 @@ const PRIORITIES: Readonly<Record<MailTask, PostPriority>> = {
   copy: 'text',
   ring: 'text',
   subscriptions: 'welcome',
+  blobs: 'welcome',
   welcome: 'welcome',
   repair: 'welcome',
   receipt: 'receipt',
 };
 
 export interface MailPosterDeps {
+  readonly blobs: Pick<BlobService, 'addSection' | 'hasNews' | 'onPosted'>;
   readonly composer: LetterComposer;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
@@ -170,6 +173,7 @@ export class MailPoster {
     const relays = state.machine.relays.map(viewOf);
     const job = await composer.decide(snapshot, {
       ringDuty,
+      hasBlobNews: this.#deps.blobs.hasNews,
       isFlushing: this.#flushes > 0,
       relays,
     });
@@ -211,6 +215,7 @@ export class MailPoster {
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
     state.changed();
     if (!isStored) return false;
+    this.#deps.blobs.onPosted(outgoing.letter);
     onStored();
     return true;
   }
@@ -233,7 +238,10 @@ export class MailPoster {
     };
     const { sentAt, wantsRefill } = state.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
-    const letter = { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } };
+    const letter = this.#deps.blobs.addSection(
+      { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
+      job.task !== 'welcome' && job.task !== 'copy',
+    );
     const addressed = roster.others.filter((one) => isAddressed(letter, one));
     // The other members open a welcome too, and so know what its recipient has.
     const devices = job.kind === 'welcome' ? roster.others : addressed;

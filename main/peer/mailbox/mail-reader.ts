@@ -8,7 +8,6 @@ import {
   checkpointSignedBytes,
   type EntryRun,
   type Letter,
-  type Receipt,
   recordsIn,
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
@@ -50,10 +49,8 @@ export interface MailReaderDeps {
   readonly roster: Pick<MailRoster, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
-  /** Called with each letter, in the turn in which its records are applied. */
-  readonly onLetter: (letter: Letter) => void;
-  /** Called with each member's newest receipt. */
-  readonly onReceipt: (from: PeerKey, receipt: Receipt) => void;
+  /** Called with each letter, in the turn in which its records are applied. `isNewest`: it has another member's newest receipt. */
+  readonly onLetter: (letter: Letter, isNewest: boolean) => void;
 }
 
 export class MailReader {
@@ -165,15 +162,15 @@ export class MailReader {
 
   /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
   #noteLetter(letter: Letter, events: readonly string[]): void {
-    const { core, onLetter, onReceipt, state } = this.#deps;
-    const { checkpoints, receipt, run, sender } = letter;
+    const { core, onLetter, state } = this.#deps;
+    const { checkpoints, run } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
-    if (state.machine.read(letter, events, final, now())) onReceipt(sender.key, receipt);
+    const isNewest = state.machine.read(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
-    onLetter(letter);
+    onLetter(letter, isNewest);
   }
 
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
@@ -188,12 +185,18 @@ export class MailReader {
 
   /** The letter's checkpoints, and those among its records. */
   #claimsIn(letter: Letter): readonly SignedClaim[] {
-    const { group, state } = this.#deps;
+    const { state } = this.#deps;
     for (const { by, hash, seq, signature } of letter.checkpoints) {
       if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
       state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
     }
-    const recorded = recordsIn(letter).flatMap((record) => {
+    return [...letter.checkpoints, ...this.claimsAmong(recordsIn(letter))];
+  }
+
+  /** The valid CHECKPOINT records among these. */
+  claimsAmong(records: readonly Message[]): readonly SignedClaim[] {
+    const { group } = this.#deps;
+    return records.flatMap((record) => {
       const payload =
         record.body[0] === CHECKPOINT && group.isSigned(record) ? payloadOf(record.body) : null;
       // A record is bound to the history and not to the fork, so it vouches only for what comes before it in the log.
@@ -203,7 +206,6 @@ export class MailReader {
         ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
         : [];
     });
-    return [...letter.checkpoints, ...recorded];
   }
 
   get #commit(): Seq {

@@ -1,4 +1,5 @@
 /** Answers the mailbox's questions about the group: which relays, which devices, who is absent, and who posts. */
+import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { GroupView } from '../../../shared/mailbox/state.ts';
@@ -30,6 +31,15 @@ export class MailRoster {
   get relays(): readonly string[] {
     const { group, members } = this.#deps;
     return group.roster === undefined ? [] : members.mail.relays(group.roster);
+  }
+
+  get fileServerChoice(): ReturnType<BlobDirectory['choice']> {
+    const { group, members } = this.#deps;
+    return group.roster === undefined ? null : members.blobs.choice(group.roster);
+  }
+
+  get fileServers(): readonly string[] {
+    return this.fileServerChoice?.servers ?? [];
   }
 
   /** The current members' devices, this one included, except browsers while those are forbidden. */

@@ -2,7 +2,7 @@
  * The running mailbox of one group. It wires subscription, reader, poster and admitter, and collects envelopes into batches.
  * It is loaded, with its cryptography, only once a group uses the mailbox.
  */
-import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
@@ -30,6 +30,7 @@ import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
+import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
 import { LetterComposer } from './letter-composer.ts';
@@ -57,7 +58,10 @@ const REFRESH_MS = 50;
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;
 
-export interface MailServiceDeps {
+export interface MailServiceDeps extends Pick<
+  BlobServiceDeps,
+  'files' | 'folder' | 'log' | 'options'
+> {
   readonly access: AccessEnforcer;
   readonly core: CoreRunner;
   readonly detached: DetachedMessages;
@@ -95,6 +99,7 @@ export interface MailServiceOwner {
 }
 
 export class MailService {
+  readonly blobs: BlobService;
   readonly #deps: MailServiceDeps;
   readonly #owner: MailServiceOwner;
   readonly #keys: MailIdentity;
@@ -126,7 +131,7 @@ export class MailService {
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
     const { core, forkOffers, group, identity, invite, members } = deps;
-    const { network, onReadMark, outbox, presence } = deps;
+    const { network, outbox, presence } = deps;
     const { onChange, relays, ringing, roster, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
@@ -145,16 +150,18 @@ export class MailService {
       ...deps,
       roster,
       state,
-      onLetter: (letter) => {
-        this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
-        ringing.read(letter);
-      },
-      onReceipt: (from, { readTo: seq }) => {
-        onReadMark(from, seq);
-        if (seq > 0) presence?.seen(from, { kind: 'has-read', seq });
-      },
+      onLetter: (letter, isNewest) => this.#onLetter(letter, isNewest),
+    });
+    this.blobs = new BlobService({
+      ...deps,
+      composer,
+      reader: this.#reader,
+      roster,
+      state,
+      onChange: () => this.wake(),
     });
     this.#poster = new MailPoster({
+      blobs: this.blobs,
       composer,
       keys,
       relays,
@@ -185,6 +192,7 @@ export class MailService {
       outbox,
       roster,
       sealer,
+      state,
       onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
         if (signed !== undefined) this.#pushSubscriptions.merge([signed]);
         if (isByThisPeer) ringing.admitted(admission.who, subscription);
@@ -200,6 +208,15 @@ export class MailService {
     this.#subscribe();
     this.renewSubscription();
     this.wake();
+  }
+
+  #onLetter(letter: Letter, isNewest: boolean): void {
+    const [from, seq] = [letter.sender.key, letter.receipt.readTo];
+    if (isNewest) this.#deps.onReadMark(from, seq);
+    if (isNewest && seq > 0) this.#deps.presence?.seen(from, { kind: 'has-read', seq });
+    this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
+    this.#owner.ringing.read(letter);
+    this.blobs.onLetter(letter, isNewest);
   }
 
   /** A relay counts as read only once its mail is applied: that mail may meet the need that a post is planned for. */
@@ -248,6 +265,11 @@ export class MailService {
 
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */
   async flush(): Promise<void> {
+    await this.#flushLetters();
+    if (await this.blobs.flush()) await this.#flushLetters();
+  }
+
+  async #flushLetters(): Promise<void> {
     await this.#deps.outbox.settled();
     // What a sole voter has written is final then, and takes one letter.
     await this.#deps.core.durable();
@@ -265,6 +287,7 @@ export class MailService {
     this.#isClosed = true;
     this.#alarm.clear();
     this.#joiner?.close();
+    this.blobs.close();
     this.#poster.close();
     this.#notices.close();
     this.#signalling?.close();
@@ -394,6 +417,7 @@ export class MailService {
     const admitAt = await this.#admitter.admit(isForced);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     this.#refusals.post();
+    this.blobs.wake();
     this.#poster.wake();
     onChange();
   }

@@ -24,6 +24,7 @@ import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { readLargeStateFile, type StateFile } from '../state-file.ts';
+import { BLOB_STATE } from './blob-state.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -106,9 +107,12 @@ const STATE = v.object({
   isOut: v.boolean(),
   /** The last `MailboxOptions.choose` that was applied. */
   chosen: v.array(v.string()),
+  /** The same for `FileServerOptions.choose`. */
+  chosenServers: v.optional(v.array(v.string()), []),
   /** Everything below is about the group with this id, and a fork resets all but the subscriptions. */
   group: hex,
   ...MACHINE,
+  blobs: v.optional(BLOB_STATE, {}),
   /** Older versions have no deposits, but the ids and seqs that were posted, with a time. */
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
   /** The newest checkpoint that mail has brought. It is forwarded, and given to the replica at each start. */
@@ -137,14 +141,21 @@ export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
 
 function fresh(
   group: string,
-  { chosen, isOut, subscriptions }: Pick<Stored, 'chosen' | 'isOut' | 'subscriptions'>,
+  {
+    chosen,
+    chosenServers,
+    isOut,
+    subscriptions,
+  }: Pick<Stored, 'chosen' | 'chosenServers' | 'isOut' | 'subscriptions'>,
 ): MailData {
   return {
     isOut,
     chosen,
+    chosenServers,
     group,
     ...freshState(wallNow()),
     subscriptions,
+    blobs: v.parse(BLOB_STATE, {}),
     checkpoint: null,
     seen: 0,
     withoutQuorumSince: null,
@@ -201,7 +212,10 @@ export class MailStore {
     this.data =
       stored?.group === group
         ? migrated(stored)
-        : fresh(group, stored ?? { chosen: [], isOut: false, subscriptions: {} });
+        : fresh(
+            group,
+            stored ?? { chosen: [], chosenServers: [], isOut: false, subscriptions: {} },
+          );
     this.machine = new MailMachine(this.data);
   }
 

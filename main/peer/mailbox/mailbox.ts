@@ -15,6 +15,7 @@ import {
 } from '../../../shared/mailbox/status.ts';
 import {
   isCurrentMember,
+  type MessageId,
   type PeerError,
   type PeerKey,
   type SendOutcome,
@@ -23,6 +24,12 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import {
+  encodeFileServerChoice,
+  FILE_SERVERS_MAX,
+  type FileServerChoice,
+  isFileServerUrl,
+} from '../../../shared/record/file-servers.ts';
+import {
   encodeCommitClaim,
   encodeMailKeys,
   encodeRelayChoice,
@@ -30,13 +37,11 @@ import {
   type RelayChoice,
   RELAYS_MAX,
 } from '../../../shared/record/mailbox.ts';
-import { CHECKPOINT, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import type { Logger } from '../logger.ts';
 import { badCommandAsync } from '../node/commands/outbox.ts';
 import { uncommittedOf } from '../node/history.ts';
-import type { MailboxOptions } from '../node/peer-options.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { MailRoster } from './mail-roster.ts';
@@ -48,10 +53,7 @@ import type { OpenRinging } from './ringing.ts';
 const FLUSH_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
-  readonly folder: string;
-  readonly log: Logger;
   readonly openRinging: OpenRinging;
-  readonly options: MailboxOptions | null;
 }
 
 export class Mailbox {
@@ -97,6 +99,26 @@ export class Mailbox {
     if (!unique.every(isRelayUrl))
       return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), ref);
+  }
+
+  /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
+  chooseFileServers({ servers }: FileServerChoice, ref?: unknown): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    const unique = [...new Set(servers)];
+    if (group.roster?.mayChooseRelays(group.self) !== true)
+      return badCommandAsync('only admins can choose the file servers');
+    if (unique.length > FILE_SERVERS_MAX)
+      return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
+    if (!unique.every(isFileServerUrl))
+      return badCommandAsync(
+        'a file server’s address is like https://files.example.org, in lower case',
+      );
+    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), ref);
+  }
+
+  /** See `BlobService.reachesAll`. */
+  async carriesFile(message: MessageId): Promise<boolean> {
+    return (await this.#service?.blobs.reachesAll(message)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
@@ -229,20 +251,22 @@ export class Mailbox {
     });
   }
 
-  /** Applies `MailboxOptions.choose`. */
+  /** Applies the `choose` lists of the options. */
   #applyOption(): void {
-    const [choose = [], data] = [this.#deps.options?.choose, this.#state?.data];
-    if (
-      data === undefined ||
-      choose.length === 0 ||
-      !this.#deps.group.isAdmin ||
-      data.chosen.join() === choose.join()
-    )
-      return;
-    data.chosen = [...choose];
-    this.#state?.changed();
-    if (this.#roster.relays.join() !== choose.join())
-      void this.#deps.outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays: choose }));
+    const { group, options, outbox } = this.#deps;
+    const state = this.#state;
+    if (state === null || !group.isAdmin) return;
+    const take = (field: 'chosen' | 'chosenServers', urls: readonly string[]): boolean => {
+      if (urls.length === 0 || state.data[field].join() === urls.join()) return false;
+      state.data[field] = [...urls];
+      state.changed();
+      return true;
+    };
+    const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
+    if (take('chosen', relays) && this.#roster.relays.join() !== relays.join())
+      void outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays }));
+    if (take('chosenServers', servers) && this.#roster.fileServers.join() !== servers.join())
+      void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }
 
   /** Called after each turn of the replica. */
@@ -322,6 +346,7 @@ export class Mailbox {
     const { group, lifecycle, members, options } = this.#deps;
     state.data.isOut = this.isOn && members.mail.deviceOf(group.self) === null;
     state.data.chosen = [...(options?.choose ?? [])];
+    state.data.chosenServers = [...(options?.fileServers?.choose ?? [])];
     state.changed();
     lifecycle.emit({ kind: 'error', error: damage });
   }
@@ -420,12 +445,15 @@ export class Mailbox {
     const urls = this.isOn ? this.#roster.relays : (joining?.relays ?? []);
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
+    const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
       relays: this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [],
       unreachable: this.#roster.unreachable,
-      unposted: this.#takesPart ? unposted : 0,
+      ...blobs,
+      unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
+      ...(choice !== null && { fileServers: choice.servers }),
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),

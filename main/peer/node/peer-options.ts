@@ -140,6 +140,16 @@ export interface MailboxOptions {
   readonly relays: () => Promise<Relays>;
   /** If this peer is an admin, it makes these the group's relays, once for each different list. */
   readonly choose?: readonly string[];
+  readonly fileServers?: FileServerOptions;
+}
+
+export interface FileServerOptions {
+  /** Origins from this computer's own options, or a pattern for them. Any other must be `https://`, with public addresses only. */
+  readonly allowed: readonly string[] | RegExp;
+  /** Like `MailboxOptions.choose`. They must be valid and distinct. */
+  readonly choose?: readonly string[];
+  /** Whether the user pays for traffic now. */
+  readonly isMetered?: () => boolean;
 }
 
 /** The parsed options. */

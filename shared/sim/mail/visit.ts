@@ -292,6 +292,7 @@ export class Visit {
       relays: this.#world.relays.filter(({ url }) => this.#keys.has(url)).map(viewOf),
       canWelcome: true,
       ringDuty: 'none',
+      hasBlobNews: false,
       readTo: 0,
     });
     let step = planning.next([]);

@@ -5,13 +5,13 @@ import { runtime } from './runtime.ts';
 /** Names that only a local network resolves. */
 const LOCAL_NAME = /\.(?:arpa|home|internal|lan|local|localdomain|localhost)$/;
 
-/** `wss://` at a name in the public DNS. If that leads to a private address, only the certificate check stops it. */
-function looksPublic(text: string): boolean {
+/** TLS to a name in the public DNS. If that leads to a private address, only the certificate check stops it. */
+export function looksPublic(text: string, secureProtocol: string): boolean {
   try {
     const { hostname, protocol } = new URL(text);
     const name = hostname.replace(/\.+$/, '');
     // The parser has normalised IP addresses, and none of them ends in a top-level domain.
-    return protocol === 'wss:' && /\.[a-z][a-z\d-]*$/.test(name) && !LOCAL_NAME.test(name);
+    return protocol === secureProtocol && /\.[a-z][a-z\d-]*$/.test(name) && !LOCAL_NAME.test(name);
   } catch {
     return false;
   }
@@ -29,7 +29,7 @@ function open(url: string): WebSocket | null {
 export const webSockets: WebSockets = {
   hasKeepalive: false,
   connect(url, { isPublicOnly, messageBytesMax }, listener) {
-    const isForbidden = isPublicOnly && !looksPublic(url);
+    const isForbidden = isPublicOnly && !looksPublic(url, 'wss:');
     const socket = isForbidden ? null : open(url);
     const over = new AbortController();
     const { signal } = over;

@@ -21,7 +21,7 @@ export function demandOf(group: GroupFacts): Demand {
   if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
   const isExchanging =
     status.pending > 0 || status.progress !== null || group.unreplicatedFiles > 0;
-  const isPosting = (status.mailbox?.unposted ?? 0) > 0;
+  const isPosting = (status.mailbox?.unposted ?? 0) > 0 || status.mailbox?.isTransferring === true;
   return isPosting || (hasConnectedPeer && isExchanging) ? 'unfinished' : 'none';
 }
 

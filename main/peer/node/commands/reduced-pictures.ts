@@ -1,10 +1,10 @@
 /**
  * Writes the reduced pictures of the user's messages. They stay in every member's log, so they are written only where
- * mail may be a reader's only source. An author's records travel in order and relays limit their rate, so they are also
+ * letters may be a reader's only source. An author's records travel in order and relays limit their rate, so they are also
  * paced: what the user writes meanwhile goes ahead of those that wait. Waiting ones are dropped when the peer closes.
  */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
-import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type MessageId, type PeerStatus } from '../../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/record/attachment.ts';
 import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record.ts';
@@ -27,6 +27,8 @@ export interface ReducedPicturesDeps {
   readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'timeouts'>;
   readonly outbox: Pick<Outbox, 'send'>;
   readonly status: Pick<StatusReporter, 'current'>;
+  /** Resolves with whether the file servers bring a message's file to every device. */
+  readonly isMailedWhole: (message: MessageId) => Promise<boolean>;
 }
 
 export class ReducedPictures {
@@ -40,6 +42,14 @@ export class ReducedPictures {
 
   /** Resolves once the picture is durable, waits for its turn, or is dropped. */
   async offer(reduced: ReducedPicture): Promise<void> {
+    const { isMailedWhole, status } = this.#deps;
+    if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);
+    void isMailedWhole(reduced.message).then((isWhole) =>
+      isWhole ? undefined : this.#enqueue(reduced),
+    );
+  }
+
+  async #enqueue(reduced: ReducedPicture): Promise<void> {
     if (this.#waiting >= WAITING_MAX || !isWorthWriting(this.#deps.status.current())) return;
     const debt = reduced.picture.length - this.#bucket.left(monotonicNow());
     this.#bucket.take(reduced.picture.length);

@@ -5,6 +5,7 @@ import {
   readFeaturesIn,
   saysLearner,
 } from '../../../../shared/features.ts';
+import { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
 import {
   isLive,
@@ -40,6 +41,7 @@ export interface MembersDeps {
 export class Members {
   /** The group's relays, and its devices' mail keys. */
   readonly mail: MailDirectory;
+  readonly blobs: BlobDirectory;
   readonly push: PushDirectory;
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
@@ -63,6 +65,7 @@ export class Members {
     this.#profile = new GroupProfile(deps.group.isSigned, () => deps.group.roster);
     this.#topics = new Topics(deps.group.isSigned);
     this.mail = new MailDirectory({ isSigned: deps.group.isSigned, verify: verifySignature });
+    this.blobs = new BlobDirectory(deps.group.isSigned);
     this.push = new PushDirectory(deps.group.isSigned);
   }
 
@@ -234,6 +237,7 @@ export class Members {
       return 'profile';
     this.push.applyCommitted(entry);
     this.aliases.apply(entry);
+    if (admission !== null) this.blobs.applyCommitted(entry, admission.roster);
     const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.applyCommitted(entry);
@@ -248,6 +252,7 @@ export class Members {
     if (admission !== null && this.#topics.applyPending(message, admission.roster)) return true;
     this.push.applyPending(message);
     this.aliases.apply(message);
+    this.blobs.applyPending(message);
     if (this.mail.applyPending(message)) return true;
     if (this.#deps.group.learners.applyPending(message)) return true;
     const isRenamed = this.#profile.applyPending(message);

@@ -4,6 +4,10 @@ import { must } from '../../../../../shared/assert.ts';
 import type { PeerEvent } from '../../../../../shared/model.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
 import { MAILBOX_KEY } from '../../../../../shared/record/record.ts';
+import {
+  startTestFileServer,
+  type TestFileServer,
+} from '../../../../platform/test-relay/test-file-server.ts';
 import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
 import { identityFromPrivateKey } from '../../../keys/identity.ts';
 import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
@@ -21,6 +25,7 @@ import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
 import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
+import type { FileServerOptions } from '../../../node/peer-options.ts';
 
 export const DAY_MS = 86_400_000;
 
@@ -29,6 +34,7 @@ export class Person {
   readonly name: string;
   /** The events of the current run. */
   events: readonly PeerEvent[] = [];
+  fileServers: FileServerOptions = { allowed: [] };
   readonly #id: number;
   readonly #urls: readonly string[];
   readonly #spares: readonly string[];
@@ -53,7 +59,11 @@ export class Person {
           },
         }),
     });
-    const mailbox = { relays: () => Promise.resolve(pool), choose: this.#urls };
+    const mailbox = {
+      relays: () => Promise.resolve(pool),
+      choose: this.#urls,
+      fileServers: this.fileServers,
+    };
     const { data, name } = this;
     const { events, peer } = await openTestPeer(this.#id, { data, name, mailbox, ...given });
     this.events = events;
@@ -83,6 +93,7 @@ export class World {
   readonly relays: readonly TestRelay[];
   /** Relays that the group does not use until an admin chooses them. */
   readonly spares: readonly TestRelay[];
+  servers: readonly TestFileServer[] = [];
 
   private constructor(relays: readonly TestRelay[], spares: readonly TestRelay[]) {
     [this.relays, this.spares] = [relays, spares];
@@ -95,8 +106,18 @@ export class World {
     return new World(relays.slice(0, relayCount), relays.slice(relayCount));
   }
 
+  /** Two relays and two file servers. */
+  static async withFileServers(): Promise<World> {
+    const world = await World.create();
+    world.servers = await Promise.all([startTestFileServer(), startTestFileServer()]);
+    onTestFinished(async () => void (await Promise.all(world.servers.map((one) => one.close()))));
+    return world;
+  }
+
   person(id: number, name: string): Person {
-    return new Person(id, name, urlsOf(this.relays), urlsOf(this.spares));
+    const person = new Person(id, name, urlsOf(this.relays), urlsOf(this.spares));
+    person.fileServers = { allowed: urlsOf(this.servers), choose: urlsOf(this.servers) };
+    return person;
   }
 
   /** The distinct events on all relays. */
@@ -183,6 +204,7 @@ export async function quit(peer: Peer): Promise<void> {
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.status().mailbox?.unposted).toBe(0);
+    expect(peer.status().mailbox?.isTransferring).toBeUndefined();
   });
   await peer.leave();
 }

@@ -1,0 +1,30 @@
+/** The seam between a group's files and the mailbox, which carries them through file servers. */
+import type { FileMail } from '../../../shared/mailbox/status.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import type { BlobStore } from './blob-store.ts';
+import type { DownloadQueue } from './download-queue.ts';
+import type { FileExchange } from './exchange.ts';
+import type { FileIndex } from './file-index.ts';
+import type { HolderRegistry } from './holders.ts';
+
+/** What file sharing asks of the mailbox. */
+export interface FileMailer {
+  readonly mailOf: (digest: string) => FileMail | null;
+  /** A file's record, local copy or download has changed. */
+  readonly onFileChanged: () => void;
+  /** A connected device, which may be a browser, has all of a file. */
+  readonly onHolder: (digest: string, device: PeerKey) => void;
+}
+
+/** What the mailbox may use of file sharing. */
+export interface LocalFiles {
+  readonly blobs: Pick<BlobStore, 'holding' | 'manifestOf' | 'put' | 'readChunk'>;
+  readonly downloads: Pick<DownloadQueue, 'begin'>;
+  readonly exchange: Pick<FileExchange, 'isWanted' | 'sourcesOf' | 'wanted'>;
+  readonly holders: Pick<HolderRegistry, 'markDelivered' | 'of'>;
+  readonly index: Pick<FileIndex, 'deleted' | 'files' | 'sent' | 'sentWith'>;
+  /** Call it after each `put`. */
+  readonly stored: (digest: string) => void;
+  /** Call it when `FileMailer.mailOf` has changed. */
+  readonly mailChanged: (digest: string) => void;
+}

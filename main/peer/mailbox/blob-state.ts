@@ -1,0 +1,96 @@
+/** The part of `mailbox.json` that is about sealed blobs. It holds no file's key. Times are on this peer's clock. */
+import * as v from 'valibot';
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const counts = v.pipe(v.array(count), v.readonly());
+const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
+const hashes = v.pipe(v.array(hash), v.readonly());
+const checkpoint = v.object({
+  by: hash,
+  seq: count,
+  hash,
+  signature: v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/)),
+});
+const offer = v.object({ to: counts, key: hash, parts: hashes, checkpoint });
+
+const upload = v.object({
+  /** The hashes of the parts that have been sealed so far. */
+  parts: v.array(hash),
+  /** How many parts each server has, from the first one on. */
+  served: v.record(v.string(), count),
+  /** The servers that this peer has sent a part to. */
+  sentTo: v.array(v.string()),
+  /** When enough servers last had all of it; 0 if never. */
+  checkedAt: count,
+});
+
+/** Another device, by its newest letter. */
+const device = v.object({
+  /** Null until a letter shows whether its app knows sealed blobs. */
+  isAble: v.nullable(v.boolean()),
+  has: v.array(count),
+  wants: counts,
+  wantedAt: count,
+  /** It lacks more history than letters should carry. */
+  isBehind: v.boolean(),
+  /** Any member's history offer that it has yet to try, with the time of that letter. */
+  openOffer: v.nullable(v.object({ id: count, sentAt: count })),
+  /** When this peer last sealed a history for it. */
+  offeredAt: count,
+});
+
+const ownHistory = v.object({
+  to: hashes,
+  seq: count,
+  madeAt: count,
+  upload,
+  /** Null once a letter has announced it. */
+  offer: v.nullable(offer),
+});
+
+const receivedOffer = v.object({
+  from: hash,
+  offer,
+  /** A trusted checkpoint covers its entries up to here. The signer may not be a voter in a partly loaded log. */
+  trustedTo: count,
+});
+
+export const BLOB_STATE = v.object({
+  devices: v.optional(v.record(hash, device), () => ({})),
+  /** By message. */
+  files: v.optional(v.record(v.string(), upload), () => ({})),
+  histories: v.optional(v.array(ownHistory), () => []),
+  /** The DELETE requests that are due. */
+  deletions: v.optional(
+    v.array(v.object({ server: v.string(), parts: v.array(hash), at: count })),
+    () => [],
+  ),
+  /** The newest checkpoint of another voter that this log reaches. */
+  checkpoint: v.nullish(checkpoint, null),
+  /** Each member's newest history offer for this device. */
+  offers: v.optional(v.array(receivedOffer), () => []),
+  triedOffer: v.optional(count, 0),
+  /** The senders of this device's welcomes, and the signers of the checkpoints in them. */
+  welcomedBy: v.optional(hashes, () => []),
+});
+
+export type BlobState = v.InferOutput<typeof BLOB_STATE>;
+export type UploadState = v.InferOutput<typeof upload>;
+export type OwnHistory = v.InferOutput<typeof ownHistory>;
+export type ReceivedOffer = v.InferOutput<typeof receivedOffer>;
+
+export function newUpload(parts: readonly string[] = []): UploadState {
+  return { parts: [...parts], served: {}, sentTo: [], checkedAt: 0 };
+}
+
+export function deviceIn({ devices }: BlobState, key: string): v.InferOutput<typeof device> {
+  return (devices[key] ??= {
+    isAble: null,
+    has: [],
+    wants: [],
+    wantedAt: 0,
+    isBehind: false,
+    openOffer: null,
+    offeredAt: 0,
+  });
+}

@@ -1,0 +1,26 @@
+/** What the senders and loaders of sealed blobs share. */
+import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
+import type { PeerKey } from '../../../../shared/model.ts';
+import { wallNow } from '../../clock.ts';
+import type { MailRoster } from '../mail-roster.ts';
+import type { MailStore } from '../mail-store.ts';
+import type { BlossomClient } from './blossom-client.ts';
+import type { JobPoolOwner } from './job-pool.ts';
+
+export interface BlobContext extends JobPoolOwner {
+  readonly client: BlossomClient;
+  readonly directory: BlobDirectory;
+  readonly roster: MailRoster;
+  readonly self: PeerKey;
+  readonly state: MailStore;
+  readonly isClosed: () => boolean;
+  /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */
+  readonly isTooCostly: (bytes: number) => boolean;
+  /** The other members should get this device's blob section soon. */
+  readonly announce: () => void;
+}
+
+/** A time in the future counts too, so that a clock that was set back blocks nothing for long. */
+export function ageOf(time: number): number {
+  return Math.abs(wallNow() - time);
+}

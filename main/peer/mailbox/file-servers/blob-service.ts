@@ -1,0 +1,274 @@
+/**
+ * Carries what is too large for a letter, files and long histories, as sealed blobs on the group's file servers
+ * (docs/file-servers.md). It runs the senders and loaders, and reads and writes the letters' blob sections.
+ */
+import { files as fileSystem } from '#platform/files';
+import { type BlobSection, HAS_MAX } from '../../../../shared/mailbox/blob-section.ts';
+import type { Letter } from '../../../../shared/mailbox/letter.ts';
+import { HOUR_MS } from '../../../../shared/mailbox/state.ts';
+import type { FileMail, MailboxStatus } from '../../../../shared/mailbox/status.ts';
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
+import { shortIdOf } from '../../../../shared/push/section.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
+import { Alarm, wallNow } from '../../clock.ts';
+import type { FileSharing } from '../../files/file-sharing.ts';
+import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
+import type { Identity } from '../../keys/identity.ts';
+import type { Members } from '../../node/membership/members.ts';
+import type { MailboxOptions } from '../../node/peer-options.ts';
+import { deviceIn } from '../blob-state.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import { BlobUploader } from './blob-uploader.ts';
+import { BlossomClient } from './blossom-client.ts';
+import { FileLoader } from './file-loader.ts';
+import { FileSender, type FileSenderDeps } from './file-sender.ts';
+import { HistoryLoader, type HistoryLoaderDeps } from './history-loader.ts';
+import { HistorySender, type HistorySenderDeps } from './history-sender.ts';
+import { PartSpool } from './part-spool.ts';
+
+/** Changes within this time share one step. */
+const BATCH_MS = 50;
+const METERED_BYTES_MAX = 5 * 1024 * 1024;
+
+export interface BlobServiceDeps
+  extends
+    Pick<FileSenderDeps, 'history' | 'log' | 'outbox' | 'roster' | 'state'>,
+    Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
+    Pick<HistorySenderDeps, 'composer' | 'store'> {
+  readonly files: Pick<FileSharing, 'setMailer'>;
+  readonly folder: string;
+  readonly identity: Identity;
+  readonly members: Pick<Members, 'blobs'>;
+  readonly options: MailboxOptions | null;
+  /** The status has changed, or a letter has become due. */
+  readonly onChange: () => void;
+}
+
+export class BlobService implements FileMailer {
+  readonly #deps: BlobServiceDeps;
+  readonly #context: BlobContext;
+  readonly #alarm = new Alarm(() => this.#step(false));
+  readonly #uploader: BlobUploader;
+  readonly #historySender: HistorySender;
+  readonly #historyLoader: HistoryLoader;
+  /** Null until the group's files are indexed. */
+  #files: {
+    readonly local: LocalFiles;
+    readonly sender: FileSender;
+    readonly loader: FileLoader;
+  } | null = null;
+  readonly #attaching: Promise<void>;
+  /** Each file's last reported `FileMail` as JSON, by digest. */
+  #reportedMail = new Map<string, string>();
+  #reportedStatus = '';
+  /** The files that this device had at the last step; null before the first. */
+  #had: ReadonlySet<MessageId> | null = null;
+  /** Counts the calls of `announce`, and how many of them the last letter that was composed and the last that was posted cover. */
+  readonly #news = { made: 0, composed: 0, posted: 0 };
+  #hasReadMail = false;
+  #isClosed = false;
+
+  constructor(deps: BlobServiceDeps) {
+    const { folder, group, identity, log, members, options, roster, state } = deps;
+    const { allowed = [], isMetered } = options?.fileServers ?? {};
+    this.#deps = deps;
+    this.#context = {
+      log,
+      roster,
+      state,
+      client: new BlossomClient(allowed, identity.privateKey),
+      directory: members.blobs,
+      self: group.self,
+      announce: () => void this.#news.made++,
+      isClosed: () => this.#isClosed,
+      isTooCostly: (bytes) => bytes > METERED_BYTES_MAX && isMetered?.() === true,
+      wakeWithin: (ms) => this.#wakeWithin(ms),
+    };
+    this.#uploader = new BlobUploader(this.#context);
+    const shared = { ...deps, ...this.#context, uploader: this.#uploader };
+    const spoolIn = (name: string): PartSpool => new PartSpool(fileSystem.join(folder, name));
+    this.#historySender = new HistorySender({ ...shared, spool: spoolIn('history-out') });
+    this.#historyLoader = new HistoryLoader({ ...shared, spool: spoolIn('history-in') });
+    this.#attaching = deps.files.setMailer(this).then(async (local) => {
+      if (local === null) return;
+      const sender = new FileSender({ ...shared, files: local });
+      await sender.tidy();
+      this.#files = { local, sender, loader: new FileLoader({ ...shared, files: local }) };
+      this.#wakeWithin(0);
+    });
+  }
+
+  get status(): Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'> {
+    const { fraction } = this.#historyLoader;
+    return {
+      unposted: this.#files?.sender.unposted ?? 0,
+      ...(fraction !== null && { historyFraction: fraction }),
+      ...((this.#running.length > 0 || this.hasNews) && { isTransferring: true }),
+    };
+  }
+
+  /** Whether a letter should go out for its blob section alone. */
+  get hasNews(): boolean {
+    const hasAny = this.#news.made > this.#news.posted || this.#historySender.offer !== null;
+    return hasAny && this.#deps.roster.others.length > 0;
+  }
+
+  /** Call it whenever the mail is applied. Nothing starts before the first call, because that mail may have met the need. */
+  wake(): void {
+    this.#hasReadMail = true;
+    this.#wakeWithin(0);
+  }
+
+  /** Adds the blob section to a letter. `isForAll`: every device will get the letter. */
+  addSection(letter: Letter, isForAll: boolean): Letter {
+    const { roster, state } = this.#deps;
+    const recent = roster.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
+    const blobs: BlobSection = {
+      has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
+      wants: this.#files?.loader.wants ?? [],
+      triedOffer: state.data.blobs.triedOffer,
+      offer: isForAll ? this.#historySender.offer : null,
+    };
+    this.#news.composed = isForAll ? this.#news.made : this.#news.posted;
+    // The welcome of an older app does not name the servers.
+    const choice = blobs.offer === null ? [] : (roster.fileServerChoice?.record ?? []);
+    return { ...letter, blobs, messages: letter.messages.concat(choice) };
+  }
+
+  onPosted(letter: Letter): void {
+    this.#news.posted = this.#news.composed;
+    this.#historySender.onPosted(letter);
+    this.#wakeWithin(0);
+  }
+
+  /** `isNewest`: it is another member's letter, and none of its later ones has been read. */
+  onLetter(letter: Letter, isNewest: boolean): void {
+    this.#historyLoader.onLetter(letter);
+    this.#historySender.onOffer(letter);
+    if (!isNewest) return;
+    this.#historySender.onReceipt(letter);
+    const device = deviceIn(this.#deps.state.data.blobs, letter.sender.key);
+    const { has = [], wants = [] } = letter.blobs ?? {};
+    if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
+      device.wantedAt = wallNow();
+    Object.assign(device, { isAble: letter.blobs !== undefined, wants });
+    this.#noteHeld(letter.sender.key, has);
+  }
+
+  onHolder(digest: string, device: PeerKey): void {
+    if (this.#deps.roster.fileServers.length === 0) return;
+    const sent = this.#files?.local.index.sentWith(digest) ?? [];
+    this.#noteHeld(
+      device,
+      sent.map(({ message }) => shortIdOf(message)),
+    );
+    this.#wakeWithin(0);
+  }
+
+  /** A file counts as received even if its reader has removed the local copy since. */
+  #noteHeld(key: PeerKey, ids: readonly number[]): void {
+    const device = deviceIn(this.#deps.state.data.blobs, key);
+    device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
+    this.#deps.state.changed();
+  }
+
+  onFileChanged(): void {
+    this.#wakeWithin(0);
+  }
+
+  mailOf(digest: string): FileMail | null {
+    if (this.#files === null || this.#deps.roster.fileServers.length === 0) return null;
+    const { loader, local, sender } = this.#files;
+    const sent = local.index.sentWith(digest);
+    const file = sent.findLast(({ author }) => author === this.#context.self) ?? sent[0];
+    if (file === undefined || file.size === 0) return null;
+    if (file.size > MAILED_FILE_BYTES_MAX) return { kind: 'too-large' };
+    return local.blobs.holding(digest)?.isWhole === true
+      ? sender.mailOf(file)
+      : loader.mailOf(digest);
+  }
+
+  /** Resolves, after the first try to upload it, with whether every device can get this file of the user without a connection. */
+  async reachesAll(message: MessageId): Promise<boolean> {
+    const { roster, state } = this.#deps;
+    if (roster.others.some(({ member }) => deviceIn(state.data.blobs, member.key).isAble !== true))
+      return false;
+    await this.flush();
+    const mail = this.mailOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
+    return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
+  }
+
+  /** Runs the uploads and deletions that are due, and resolves with whether that may have made a letter due. It needs a timeout. */
+  async flush(): Promise<boolean> {
+    await this.#attaching;
+    const { receipt } = this.#deps.state.data;
+    let hasWorked = false;
+    for (this.#step(true); this.#sending.length > 0; this.#step(true)) {
+      await Promise.race(this.#sending);
+      hasWorked = true;
+    }
+    return hasWorked || this.hasNews || receipt !== this.#deps.state.data.receipt;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#alarm.clear();
+    this.#context.client.close();
+    void this.#deps.files.setMailer(null);
+    for (const digest of this.#reportedMail.keys()) this.#files?.local.mailChanged(digest);
+  }
+
+  get #sending(): readonly Promise<void>[] {
+    return [this.#uploader, this.#historySender, this.#files?.sender].flatMap(
+      (one) => one?.jobs.running ?? [],
+    );
+  }
+
+  get #running(): readonly Promise<void>[] {
+    return [
+      ...this.#sending,
+      ...this.#historyLoader.jobs.running,
+      ...(this.#files?.loader.jobs.running ?? []),
+    ];
+  }
+
+  #wakeWithin(ms: number): void {
+    // A group that has never had servers pays nothing.
+    if (!this.#isClosed && this.#deps.roster.fileServerChoice !== null)
+      this.#alarm.within(Math.max(ms, BATCH_MS));
+  }
+
+  #step(isFlushing: boolean): void {
+    if (this.#isClosed || !this.#hasReadMail || this.#deps.roster.fileServerChoice === null) return;
+    this.#files?.sender.step();
+    this.#files?.loader.step();
+    this.#historySender.step(isFlushing);
+    this.#historyLoader.step();
+    this.#uploader.step();
+    this.#reportFiles();
+    this.#alarm.within(HOUR_MS);
+    const status = JSON.stringify([this.status, this.hasNews, this.#had?.size]);
+    if (status !== this.#reportedStatus) this.#deps.onChange();
+    this.#reportedStatus = status;
+  }
+
+  /** Tells the window of changed states, and the other members of files that have arrived. */
+  #reportFiles(): void {
+    if (this.#files === null) return;
+    const { local, sender } = this.#files;
+    const { recent } = sender;
+    const own = recent.filter(({ author }) => author === this.#context.self);
+    if (recent.some((one) => this.#had?.has(one.message) === false && !own.includes(one)))
+      this.#deps.state.machine.owe('due');
+    this.#had = new Set(recent.map(({ message }) => message));
+    const before = this.#reportedMail;
+    this.#reportedMail = new Map();
+    for (const digest of [...own.map((one) => one.digest), ...local.exchange.wanted]) {
+      const mail = this.mailOf(digest);
+      if (mail !== null && 'receivedBy' in mail && mail.receivedBy.length > 0)
+        local.holders.markDelivered(digest);
+      this.#reportedMail.set(digest, JSON.stringify(mail));
+      if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);
+    }
+  }
+}

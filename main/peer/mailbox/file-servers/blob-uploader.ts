@@ -1,0 +1,109 @@
+/** Brings a sealed blob onto two of the group's servers, and asks the servers to delete the blobs that are no longer needed. */
+import { COPIES, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { wallNow } from '../../clock.ts';
+import { withTimeout } from '../../with-timeout.ts';
+import type { BlobState, UploadState } from '../blob-state.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import { hashOfPart, SILENCE_MS } from './blossom-client.ts';
+import { JobPool } from './job-pool.ts';
+
+export interface BlobSource {
+  readonly partCount: number;
+  /** Null if the content is gone. */
+  readonly sealedPart: (index: number) => Promise<Uint8Array | null>;
+  /** Another member has uploaded it before, so a part that a server says it has is not sent again. */
+  readonly isRenewal: boolean;
+  readonly onProgress: () => void;
+}
+
+export class BlobUploader {
+  readonly jobs: JobPool;
+  readonly #context: BlobContext;
+
+  constructor(context: BlobContext) {
+    this.#context = context;
+    this.jobs = new JobPool(context);
+  }
+
+  /** Two, unless the group has only one server. */
+  get copiesNeeded(): number {
+    return Math.min(COPIES, this.#context.roster.fileServers.length);
+  }
+
+  /** How many of the group's servers have all parts. */
+  copiesOf({ served }: UploadState, partCount: number): number {
+    return this.#context.roster.fileServers.filter((one) => served[one] === partCount).length;
+  }
+
+  /**
+   * Checks what the servers have, and uploads the rest. They take turns, so that a slow uplink completes one copy early. The next
+   * one also starts when a server stalls. Resolves with whether there are enough copies.
+   */
+  async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
+    const { roster, state } = this.#context;
+    const partsAt = (server: string): number => upload.served[server] ?? 0;
+    const copying: Promise<void>[] = [];
+    let copies = 0;
+    for (const server of roster.fileServers.toSorted((a, b) => partsAt(b) - partsAt(a))) {
+      if (copies >= this.copiesNeeded) break;
+      const copy = this.#copyTo(server, upload, source).then(
+        (isWhole) => void (copies += Number(isWhole)),
+      );
+      copying.push(copy);
+      for (let before = -1; before < partsAt(server); await withTimeout(copy, 3 * SILENCE_MS))
+        before = partsAt(server);
+    }
+    await Promise.all(copying);
+    const isDone = copies > 0 && copies >= this.copiesNeeded;
+    if (isDone) upload.checkedAt = wallNow();
+    state.changed();
+    return isDone;
+  }
+
+  async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
+    const { client, isClosed, roster, state } = this.#context;
+    for (let index = 0; index < source.partCount; index++) {
+      let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
+      if (part) upload.parts[index] = await hashOfPart(part);
+      const hash = upload.parts[index];
+      if (hash === undefined || isClosed() || !roster.fileServers.includes(server)) return false;
+      const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
+      const isThere = mayBeThere ? await client.has(server, hash) : false;
+      if (isThere === null) return false;
+      if (!isThere) {
+        upload.served[server] = index;
+        if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
+        state.changed();
+        part ??= await source.sealedPart(index);
+        if (part === null || (await client.upload(server, hash, part)) !== 'keeps') return false;
+      }
+      upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
+      source.onProgress();
+    }
+    return true;
+  }
+
+  /** Queues the deletion of a blob whose upload has ended. */
+  discard({ parts, sentTo }: Pick<UploadState, 'parts' | 'sentTo'>): void {
+    const { state } = this.#context;
+    state.data.blobs.deletions.push(...sentTo.map((server) => ({ server, parts, at: wallNow() })));
+    state.changed();
+  }
+
+  /** Starts the deletions that are due. */
+  step(): void {
+    for (const deletion of this.#context.state.data.blobs.deletions)
+      this.jobs.offer(deletion.server, '', () => this.#delete(deletion));
+  }
+
+  async #delete(deletion: BlobState['deletions'][number]): Promise<boolean> {
+    const { client, state } = this.#context;
+    for (const hash of deletion.parts) {
+      if (await client.delete(deletion.server, hash)) deletion.parts = deletion.parts.slice(1);
+      else if (ageOf(deletion.at) < RETENTION_MS) return false;
+    }
+    state.data.blobs.deletions = state.data.blobs.deletions.filter((one) => one !== deletion);
+    state.changed();
+    return true;
+  }
+}

@@ -1,0 +1,178 @@
+/** A client for Blossom servers (BUD-01 and BUD-02). It trusts only bytes with the right hash, and bounds each request's time and size. */
+import { crypto } from '#platform/crypto';
+import { httpRequest } from '#platform/http';
+import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
+import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { hostOfFileServer } from '../../../../shared/record/file-servers.ts';
+import { hexOf } from '../../bytes.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
+import { hmac, secureRandomBytes } from '../../keys/identity.ts';
+import type { HttpOutcome, HttpRequest } from '../../platform/http.ts';
+import { secondsOf, signEvent } from '../nostr/event.ts';
+import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
+
+const TOKEN_KIND = 24_242;
+/** A token is valid from this long before now until this long after it. */
+const TOKEN_MARGIN_MS = 300_000;
+/** A request ends after this long without a byte of the response, … */
+export const SILENCE_MS = 10_000;
+/** … or if it is slower than this: 80 kbit/s. */
+const BYTES_PER_MS_MIN = 10;
+/** After a timeout the server is skipped for this long, so that not every file waits for it. */
+const COOLDOWN_MS = 30_000;
+
+type Failure = Exclude<RelayProbe['result'], 'keeps'>;
+
+export async function hashOfPart(part: Uint8Array): Promise<string> {
+  return hexOf(await crypto.sha256Async(part));
+}
+
+export class BlossomClient {
+  readonly #allowed: readonly string[] | RegExp;
+  readonly #secret: Uint8Array;
+  readonly #running = new Set<AbortController>();
+  readonly #timedOutAt = new Map<string, number>();
+  /** How long each server's last download took; Infinity if it failed. */
+  readonly #downloadMs = new Map<string, number>();
+  #isClosed = false;
+
+  /** `allowed` servers need not be public. Each part's signing key is derived from `secret`, so that no key links two uploads. */
+  constructor(allowed: readonly string[] | RegExp, secret: Uint8Array) {
+    [this.#allowed, this.#secret] = [allowed, secret];
+  }
+
+  /** Tries the fastest server first. `missing`: at least one server has answered, and none with the part. */
+  async download(
+    servers: readonly string[],
+    hash: string,
+  ): Promise<Uint8Array | 'missing' | 'unreachable'> {
+    const msOf = (server: string): number => this.#downloadMs.get(server) ?? 0;
+    let failure: 'missing' | 'unreachable' = 'unreachable';
+    for (const server of servers.toSorted((a, b) => msOf(a) - msOf(b) || 0)) {
+      const start = monotonicNow();
+      const part = await this.#get(server, hash);
+      this.#downloadMs.set(server, typeof part === 'string' ? Infinity : monotonicNow() - start);
+      if (typeof part !== 'string') return part;
+      if (part === 'dropping') failure = 'missing';
+    }
+    return failure;
+  }
+
+  /** Whether the server says that it has the part; null if it does not answer. */
+  async has(server: string, hash: string): Promise<boolean | null> {
+    const answer = await this.#request(server, hash, { method: 'HEAD', headers: {} });
+    return typeof answer === 'string' || isTransient(answer.status) ? null : answer.status === 200;
+  }
+
+  /** Uploads a part, and reads it back. */
+  async upload(server: string, hash: string, body: Uint8Array): Promise<RelayProbe['result']> {
+    const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
+    const answer = await this.#authorised(server, hash, { method: 'PUT', headers, body });
+    if (typeof answer === 'string') return answer === 'lost' ? 'unreachable' : answer;
+    if (answer.status >= 400) return 'refusing';
+    const served = await this.#get(server, hash);
+    return typeof served === 'string' ? served : 'keeps';
+  }
+
+  /** Resolves with whether the server has answered for good. It may keep the part all the same. */
+  async delete(server: string, hash: string): Promise<boolean> {
+    const answer = await this.#authorised(server, hash, { method: 'DELETE', headers: {} });
+    return typeof answer !== 'string' && !isTransient(answer.status);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const request of this.#running) request.abort();
+  }
+
+  async #get(server: string, hash: string): Promise<Uint8Array | Failure> {
+    const answer = await this.#request(server, hash, { method: 'GET', headers: {} });
+    if (typeof answer === 'string' || isTransient(answer.status)) return 'unreachable';
+    return (await hashOfPart(answer.body)) === hash ? answer.body : 'dropping';
+  }
+
+  /** If the token is refused, this clock may be wrong. The second one has the server's time, or a wide margin where a page can't see that. */
+  async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
+    const verb = request.method === 'PUT' ? 'upload' : 'delete';
+    const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${hash}`));
+    const send = (now: number, marginMs: number): Promise<HttpOutcome> => {
+      const expiration = String(secondsOf(now + marginMs));
+      const tags = Object.entries({
+        t: verb,
+        x: hash,
+        server: hostOfFileServer(server),
+        expiration,
+      });
+      const fields = {
+        kind: TOKEN_KIND,
+        created_at: secondsOf(now - marginMs),
+        tags,
+        content: verb,
+      };
+      const json = JSON.stringify(signEvent(fields, signer));
+      // At a multiple of three bytes, base64 and base64url agree. Servers differ in which they take.
+      const token = btoa(json.padEnd(Math.ceil(json.length / 3) * 3));
+      const headers = { ...request.headers, Authorization: `Nostr ${token}` };
+      return this.#request(server, verb === 'upload' ? verb : hash, { ...request, headers });
+    };
+    const answer = await send(wallNow(), TOKEN_MARGIN_MS);
+    if (typeof answer === 'string' || ![400, 401].includes(answer.status)) return answer;
+    return Number.isNaN(answer.date)
+      ? send(wallNow(), CLOCK_ERROR_MS)
+      : send(answer.date, TOKEN_MARGIN_MS);
+  }
+
+  async #request(server: string, path: string, fields: Fields): Promise<HttpOutcome> {
+    const start = monotonicNow();
+    if (this.#isClosed || start < (this.#timedOutAt.get(server) ?? -Infinity) + COOLDOWN_MS)
+      return 'lost';
+    const abort = new AbortController();
+    const timeOut = (): void => {
+      this.#timedOutAt.set(server, monotonicNow());
+      abort.abort();
+    };
+    const deadline = start + SILENCE_MS + PART_BYTES_MAX / BYTES_PER_MS_MIN;
+    let timer = setTimeout(timeOut, SILENCE_MS + (fields.body?.length ?? 0) / BYTES_PER_MS_MIN);
+    const allowed = this.#allowed;
+    this.#running.add(abort);
+    const answer = await httpRequest({
+      ...fields,
+      url: `${server}/${path}`,
+      isPublicOnly: !(allowed instanceof RegExp ? allowed.test(server) : allowed.includes(server)),
+      responseBytesMax: PART_BYTES_MAX,
+      signal: abort.signal,
+      onData: () => {
+        clearTimeout(timer);
+        if (monotonicNow() > deadline) timeOut();
+        else timer = setTimeout(timeOut, SILENCE_MS);
+      },
+    });
+    clearTimeout(timer);
+    this.#running.delete(abort);
+    return answer;
+  }
+}
+
+type Fields = Pick<HttpRequest, 'body' | 'headers' | 'method'>;
+
+function isTransient(status: number): boolean {
+  return status === 429 || status >= 500;
+}
+
+/** Tests whether a server takes a stranger's ciphertext and serves it back. */
+export async function probeFileServer(
+  url: string,
+  allowed: readonly string[] | RegExp,
+): Promise<RelayProbe> {
+  const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES));
+  const part = sealPart(
+    secureRandomBytes(BLOB_KEY_BYTES),
+    { index: 0, isLast: true },
+    new Uint8Array(0),
+  );
+  const hash = await hashOfPart(part);
+  const result = await client.upload(url, hash, part);
+  if (result === 'keeps') await client.delete(url, hash);
+  return { url, result };
+}

@@ -1,0 +1,139 @@
+/** Downloads the wanted files that no connected peer has from the group's servers, and asks the members for those that are not there. */
+import { DIGEST_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
+import { WANTS_MAX } from '../../../../shared/mailbox/blob-section.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import type { FileMail } from '../../../../shared/mailbox/status.ts';
+import { shortIdOf } from '../../../../shared/push/section.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
+import type { SentFile } from '../../files/file-index.ts';
+import type { LocalFiles } from '../../files/mail-port.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import { JobPool } from './job-pool.ts';
+import { fileKeyOf, openPart } from './sealed-blob.ts';
+
+/** One file may be in many messages, each with its own blob. */
+const MESSAGES_MAX = 4;
+
+/** `stopped`: the user, the quota or the disk has ended the download. */
+type Outcome = 'whole' | 'stopped' | 'gone' | 'unreachable';
+
+interface Candidate {
+  readonly file: SentFile;
+  readonly parts: readonly string[];
+}
+
+export interface FileLoaderDeps extends BlobContext {
+  readonly files: LocalFiles;
+}
+
+export class FileLoader {
+  readonly jobs: JobPool;
+  readonly #deps: FileLoaderDeps;
+  /** By digest. */
+  readonly #failures = new Map<string, 'gone' | 'unreachable'>();
+  #wants: readonly number[] = [];
+
+  constructor(deps: FileLoaderDeps) {
+    this.#deps = deps;
+    this.jobs = new JobPool(deps);
+  }
+
+  /** See `BlobSection.wants`. */
+  get wants(): readonly number[] {
+    return this.#wants;
+  }
+
+  /** Null unless the file is wanted, and only a server could bring it now. */
+  mailOf(digest: string): FileMail | null {
+    const { exchange, index } = this.#deps.files;
+    if (!exchange.isWanted(digest) || exchange.sourcesOf(digest) > 0) return null;
+    const [file] = this.#messagesOf(digest);
+    if (file === undefined) return null;
+    if (this.#candidatesOf(digest).length === 0) return { kind: 'not-uploaded' };
+    const isAskedFor = index.files.get(digest)?.isAskedFor === true;
+    if (!isAskedFor && this.#deps.isTooCostly(file.size)) return { kind: 'metered' };
+    return { kind: this.#failures.get(digest) ?? 'downloading' };
+  }
+
+  /** Starts the downloads that are due, the smallest first. */
+  step(): void {
+    const { announce, files, roster } = this.#deps;
+    const servers = roster.fileServers;
+    const wanted = (servers.length === 0 ? [] : files.exchange.wanted)
+      .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
+      .sort((a, b) => a.size - b.size);
+    const missing: SentFile[] = [];
+    for (const file of wanted) {
+      const { digest, sentAt } = file;
+      const kind = this.mailOf(digest)?.kind;
+      // The holders of a recent file upload it unasked.
+      if (kind === 'gone' || (kind === 'not-uploaded' && ageOf(sentAt) >= RETENTION_MS))
+        missing.push(file);
+      if (kind !== 'downloading' && kind !== 'gone' && kind !== 'unreachable') continue;
+      const isAskedFor = files.index.files.get(digest)?.isAskedFor;
+      const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor].join();
+      this.jobs.offer(digest, inputs, () => this.#load(digest));
+    }
+    const wants = missing
+      .sort((a, b) => b.sentAt - a.sentAt)
+      .slice(0, WANTS_MAX)
+      .map(({ message }) => shortIdOf(message));
+    if (wants.some((id) => !this.#wants.includes(id))) announce();
+    this.#wants = wants;
+  }
+
+  /** The first message comes first: later ones may be a member's attempt to crowd it out. */
+  #messagesOf(digest: string): readonly SentFile[] {
+    const { index } = this.#deps.files;
+    const sizes = index.files.get(digest)?.sizesToFetch ?? [];
+    const [first, ...later] = index
+      .sentWith(digest)
+      .filter(({ size }) => size <= MAILED_FILE_BYTES_MAX && sizes.includes(size));
+    return first === undefined ? [] : [first, ...later.slice(1 - MESSAGES_MAX)];
+  }
+
+  #candidatesOf(digest: string): readonly Candidate[] {
+    return this.#messagesOf(digest).flatMap((file) =>
+      this.#deps.directory
+        .pointersTo(file.message, file.author)
+        .map(({ parts }) => ({ file, parts })),
+    );
+  }
+
+  async #load(digest: string): Promise<boolean> {
+    let outcome: Outcome = 'gone';
+    for (const candidate of this.#candidatesOf(digest))
+      if (outcome === 'gone') outcome = await this.#loadFrom(candidate);
+    if (outcome === 'gone' || outcome === 'unreachable') this.#failures.set(digest, outcome);
+    return outcome === 'whole';
+  }
+
+  /** A false pointer counts as `gone`. */
+  async #loadFrom({ file, parts }: Candidate): Promise<Outcome> {
+    const { client, files, isClosed, roster } = this.#deps;
+    const { digest, size } = file;
+    const isStopped = (): boolean => isClosed() || !files.exchange.isWanted(digest);
+    if (parts.length !== fileChunkCount(size)) return 'gone';
+    for (const [index, hash] of parts.entries()) {
+      if (files.blobs.holding(digest)?.hasChunk(index) === true) continue;
+      const part = await client.download(roster.fileServers, hash);
+      if (isStopped()) return 'stopped';
+      if (typeof part === 'string') return part === 'missing' ? 'gone' : part;
+      const content = openPart(
+        fileKeyOf(file),
+        { index, isLast: index === parts.length - 1 },
+        part,
+      );
+      if (content === null) return 'gone';
+      const manifest = content.slice(0, index === 0 ? parts.length * DIGEST_BYTES : 0);
+      let result = index === 0 ? await files.downloads.begin(digest, size, manifest) : 'stored';
+      if (result === 'stored')
+        result = await files.blobs.put(digest, index, content.subarray(manifest.length));
+      files.stored(digest);
+      if (result !== 'stored') return result === 'wrong' ? 'gone' : 'stopped';
+      this.#failures.delete(digest);
+    }
+    files.stored(digest);
+    return 'whole';
+  }
+}

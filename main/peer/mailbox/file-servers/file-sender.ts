@@ -1,0 +1,230 @@
+/**
+ * Keeps a file on the group's servers while an absent device lacks it. Its author uploads it at once. Any holder checks the servers
+ * every two days for two weeks, and at any age when a device asks for the file.
+ */
+import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
+import { DAY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import type { FileMail } from '../../../../shared/mailbox/status.ts';
+import type { MessageId, PeerKey } from '../../../../shared/model.ts';
+import { shortIdOf } from '../../../../shared/push/section.ts';
+import {
+  encodeBlobPointer,
+  MAILED_FILE_BYTES_MAX,
+} from '../../../../shared/record/file-servers.ts';
+import { BLOB_POINTER } from '../../../../shared/record/record.ts';
+import { concatBytes } from '../../bytes.ts';
+import type { SentFile } from '../../files/file-index.ts';
+import type { LocalFiles } from '../../files/mail-port.ts';
+import type { Outbox } from '../../node/commands/outbox.ts';
+import type { History } from '../../node/history.ts';
+import { deviceIn, newUpload, type UploadState } from '../blob-state.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import type { BlobUploader } from './blob-uploader.ts';
+import { JobPool } from './job-pool.ts';
+import { fileKeyOf, sealPart } from './sealed-blob.ts';
+
+/** The reference server's sample settings keep untyped blobs for two days. */
+const RECHECK_MS = 2 * DAY_MS;
+/** Other holders leave the first upload to the author for this long. Its app may be older, or reach no server. */
+const AUTHOR_MS = 30_000;
+
+export interface FileSenderDeps extends BlobContext {
+  readonly files: LocalFiles;
+  readonly history: Pick<History, 'isErased'>;
+  readonly outbox: Pick<Outbox, 'sendSilently'>;
+  readonly uploader: BlobUploader;
+}
+
+export class FileSender {
+  readonly jobs: JobPool;
+  readonly #deps: FileSenderDeps;
+  /** The messages whose blobs have been discarded in this run. */
+  readonly #discarded = new Set<MessageId>();
+
+  constructor(deps: FileSenderDeps) {
+    this.#deps = deps;
+    this.jobs = new JobPool(deps);
+  }
+
+  /** The recent files that this device has whole, the newest last. */
+  get recent(): readonly SentFile[] {
+    return this.#heldAmong((file) => isRecent(file));
+  }
+
+  /** The user's files that an absent device lacks, and that are on no server or still on their way. */
+  get unposted(): number {
+    if (this.#deps.roster.fileServers.length === 0) return 0;
+    const absent = this.#absent;
+    return this.recent.filter((file) => {
+      if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
+      const needed = this.jobs.hasFailed(file.message) ? 1 : this.#deps.uploader.copiesNeeded;
+      return this.#copiesOf(file) < needed || !this.#hasPointer(file);
+    }).length;
+  }
+
+  /** Null unless this is a recent file of the user. */
+  mailOf(file: SentFile): FileMail | null {
+    const { roster, self, uploader } = this.#deps;
+    if (file.author !== self || !isRecent(file)) return null;
+    const keys = roster.others.map(({ member }) => member.key);
+    const receivedBy = keys.filter((key) => this.#has(key, file));
+    const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#isAble(key));
+    const copies = this.#copiesOf(file);
+    const isDue = this.#isLacked(file, this.#absent) && copies < uploader.copiesNeeded;
+    if (!isDue)
+      return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
+    if (this.jobs.hasFailed(file.message))
+      return { kind: 'refused', copies, receivedBy, awaitedBy };
+    const served = this.#uploadOf(file)?.served ?? {};
+    const bytes = roster.fileServers
+      .map((server) => Math.min(file.size, (served[server] ?? 0) * FILE_CHUNK_BYTES))
+      .reduce((sum, one) => sum + one, 0);
+    const fraction = Math.min(1, bytes / file.size / uploader.copiesNeeded);
+    return { kind: 'uploading', fraction, copies, receivedBy, awaitedBy };
+  }
+
+  /** Starts the uploads that are due, the smallest first. */
+  step(): void {
+    const { files, roster, self, state } = this.#deps;
+    for (const message of files.index.deleted) this.#discard(message);
+    const servers = roster.fileServers;
+    if (servers.length === 0) return;
+    const wantedAt = new Map<number, number>();
+    for (const { member } of roster.others) {
+      const { wantedAt: at, wants } = deviceIn(state.data.blobs, member.key);
+      for (const id of ageOf(at) < RETENTION_MS ? wants : [])
+        wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
+    }
+    const absent = this.#absent;
+    const due = this.#heldAmong(
+      (file) =>
+        (wantedAt.get(shortIdOf(file.message)) ?? 0) > (this.#uploadOf(file)?.checkedAt ?? 0) ||
+        (isRecent(file) && this.#isCheckDue(file) && this.#isLacked(file, absent)),
+    ).filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
+    for (const file of due.toSorted((a, b) => a.size - b.size))
+      this.jobs.offer(file.message, servers.join(), () => this.#upload(file));
+  }
+
+  /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
+  async tidy(): Promise<void> {
+    const { files, history, state } = this.#deps;
+    for (const [message, { checkedAt }] of Object.entries(state.data.blobs.files)) {
+      const file = files.index.sent.get(message);
+      if (file === undefined && (await history.isErased(message))) this.#discard(message);
+      else if (ageOf(Math.max(checkedAt, file?.sentAt ?? 0)) > RETENTION_MS)
+        delete state.data.blobs.files[message];
+    }
+  }
+
+  #discard(message: MessageId): void {
+    const { directory, roster, self, state, uploader } = this.#deps;
+    if (this.#discarded.has(message) || this.jobs.isRunning(message)) return;
+    this.#discarded.add(message);
+    const upload = state.data.blobs.files[message];
+    const own = directory.pointersTo(message, self).find(({ record }) => record.author === self);
+    delete state.data.blobs.files[message];
+    if (upload !== undefined && upload.sentTo.length > 0) uploader.discard(upload);
+    else if (own !== undefined)
+      uploader.discard({ parts: [...own.parts], sentTo: [...roster.fileServers] });
+  }
+
+  #heldAmong(isChosen: (file: SentFile) => boolean): readonly SentFile[] {
+    const { blobs, index } = this.#deps.files;
+    return [...index.sent.values()].filter((file) => {
+      const isMailable = file.size > 0 && file.size <= MAILED_FILE_BYTES_MAX;
+      const held = isMailable && isChosen(file) ? blobs.holding(file.digest) : null;
+      return held?.isWhole === true && held.size === file.size;
+    });
+  }
+
+  get #absent(): readonly PeerKey[] {
+    return this.#deps.roster.absent
+      .map(({ member }) => member.key)
+      .filter((key) => this.#isAble(key));
+  }
+
+  #isAble(device: PeerKey): boolean {
+    return deviceIn(this.#deps.state.data.blobs, device).isAble !== false;
+  }
+
+  #isLacked(file: SentFile, devices: readonly PeerKey[]): boolean {
+    return devices.some((key) => !this.#has(key, file));
+  }
+
+  #has(device: PeerKey, { author, digest, message }: SentFile): boolean {
+    const { files, state } = this.#deps;
+    return (
+      deviceIn(state.data.blobs, device).has.includes(shortIdOf(message)) ||
+      files.holders.of(digest, [author]).includes(device)
+    );
+  }
+
+  #uploadOf({ message }: SentFile): UploadState | undefined {
+    return this.#deps.state.data.blobs.files[message];
+  }
+
+  #copiesOf(file: SentFile): number {
+    return this.#deps.uploader.copiesOf(
+      this.#uploadOf(file) ?? newUpload(),
+      fileChunkCount(file.size),
+    );
+  }
+
+  #isCheckDue(file: SentFile): boolean {
+    const { directory, self, uploader, wakeWithin } = this.#deps;
+    const upload = this.#uploadOf(file);
+    if (upload !== undefined) {
+      const isShort = this.#copiesOf(file) < uploader.copiesNeeded;
+      return isShort || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
+    }
+    const age = ageOf(file.sentAt);
+    if (file.author === self || age >= RECHECK_MS) return true;
+    if (age < AUTHOR_MS) wakeWithin(AUTHOR_MS - age);
+    return age >= AUTHOR_MS && directory.pointersTo(file.message, file.author).length === 0;
+  }
+
+  /** Whether the author or this device has named the blob, or another member has named it rightly. */
+  #hasPointer(file: SentFile): boolean {
+    const { directory, self } = this.#deps;
+    const parts = this.#uploadOf(file)?.parts.join();
+    return [file.author, self].some((first) =>
+      directory.pointersTo(file.message, first).some((one) => one.parts.join() === parts),
+    );
+  }
+
+  async #upload(file: SentFile): Promise<boolean> {
+    const { files, outbox, self, state, uploader, wakeWithin } = this.#deps;
+    const { author, message, size } = file;
+    const upload = (state.data.blobs.files[message] ??= newUpload());
+    let pointing: Promise<boolean> | undefined;
+    const isStored = await uploader.upload(upload, {
+      partCount: fileChunkCount(size),
+      isRenewal: author !== self,
+      sealedPart: (index) => this.#seal(file, index),
+      onProgress: () => {
+        wakeWithin(0);
+        // One copy is enough for the others to begin, and a page may be closed before the second.
+        if (this.#copiesOf(file) > 0 && !this.#hasPointer(file) && files.index.sent.has(message))
+          pointing ??= outbox.sendSilently(
+            BLOB_POINTER,
+            encodeBlobPointer({ target: message, parts: upload.parts }),
+          );
+      },
+    });
+    return (await pointing) !== false && isStored;
+  }
+
+  /** A part is one chunk, and the first one begins with the manifest. The store verifies both, so the key never seals other bytes. */
+  async #seal(file: SentFile, index: number): Promise<Uint8Array | null> {
+    const { blobs, index: known } = this.#deps.files;
+    const manifest = await blobs.manifestOf(file.digest);
+    const chunk = await blobs.readChunk(file.digest, index);
+    if (manifest === null || chunk === null || !known.sent.has(file.message)) return null;
+    const position = { index, isLast: index === fileChunkCount(file.size) - 1 };
+    return sealPart(fileKeyOf(file), position, index === 0 ? concatBytes(manifest, chunk) : chunk);
+  }
+}
+
+function isRecent({ sentAt }: SentFile): boolean {
+  return ageOf(sentAt) < RETENTION_MS;
+}

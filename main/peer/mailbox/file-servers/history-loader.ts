@@ -1,0 +1,214 @@
+/**
+ * Loads an offered history in two passes over the spool. The first downloads it and verifies its hash chain. The second gives the
+ * replica those entries that a trusted checkpoint covers, a part at a time.
+ */
+import { type HistoryOffer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
+import { isHashChain, type SignedClaim } from '../../../../shared/mailbox/entry-buffer.ts';
+import {
+  checkpointSignedBytes,
+  decodeRun,
+  type EntryRun,
+  type Letter,
+  recipientOf,
+} from '../../../../shared/mailbox/letter.ts';
+import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
+import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { verifySignature } from '../../keys/identity.ts';
+import type { GroupState } from '../../node/membership/group-state.ts';
+import type { CoreRunner } from '../../node/runtime/core-runner.ts';
+import { votersIn } from '../../node/runtime/status.ts';
+import { chainHash } from '../../record/verification.ts';
+import type { ReceivedOffer } from '../blob-state.ts';
+import type { MailReader } from '../mail-reader.ts';
+import type { BlobContext } from './blob-context.ts';
+import { JobPool } from './job-pool.ts';
+import type { PartSpool } from './part-spool.ts';
+import { openPart } from './sealed-blob.ts';
+
+const JOB = 'history';
+
+export interface HistoryLoaderDeps extends BlobContext {
+  readonly core: CoreRunner;
+  readonly group: GroupState;
+  readonly reader: Pick<MailReader, 'adopt' | 'claimsAmong'>;
+  readonly spool: PartSpool;
+}
+
+/** A history that is one hash chain. */
+interface Verified {
+  /** The checkpoints that agree with it, in log order. */
+  readonly claims: readonly Pick<SignedClaim, 'by' | 'seq'>[];
+  /** The last seq of each part. */
+  readonly ends: readonly Seq[];
+}
+
+export class HistoryLoader {
+  readonly jobs: JobPool;
+  /** See `MailboxStatus.historyFraction`. */
+  fraction: number | null = null;
+  readonly #deps: HistoryLoaderDeps;
+
+  constructor(deps: HistoryLoaderDeps) {
+    this.#deps = deps;
+    this.jobs = new JobPool(deps);
+  }
+
+  onLetter({ blobs: section, checkpoints, sender, welcome }: Letter): void {
+    const { self, state } = this.#deps;
+    const { blobs } = state.data;
+    if (welcome !== null)
+      blobs.welcomedBy = [
+        ...new Set([...blobs.welcomedBy, sender.key, ...checkpoints.map(({ by }) => by)]),
+      ];
+    const offer = section?.offer ?? null;
+    if (offer === null || !offer.to.includes(recipientOf(self))) return;
+    if (blobs.offers.some((one) => one.offer.key === offer.key)) return;
+    const others = blobs.offers.filter(({ from }) => from !== sender.key);
+    blobs.offers = [...others, { from: sender.key, offer, trustedTo: 0 }];
+  }
+
+  step(): void {
+    const { core, roster, state } = this.#deps;
+    const [[next], servers] = [state.data.blobs.offers, roster.fileServers.join()];
+    // A catch-up over a connection brings the same entries.
+    if (next === undefined || servers === '' || core.replica?.status().progress !== null) return;
+    this.jobs.offer(JOB, servers, () => this.#load(next).finally(() => (this.fraction = null)));
+  }
+
+  get #commit(): Seq {
+    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
+  }
+
+  async #load(received: ReceivedOffer): Promise<boolean> {
+    const { announce, group, isClosed, reader, spool, state } = this.#deps;
+    const { from, offer } = received;
+    const isOfUse = offer.checkpoint.seq > this.#commit && group.roster?.isMember(from) === true;
+    const verified = isOfUse ? await this.#verify(offer) : 'useless';
+    if (typeof verified !== 'string') await this.#adopt(received, verified);
+    if (verified === 'unreachable' || isClosed()) return false;
+    const { data } = state;
+    if (received.trustedTo === offer.checkpoint.seq && this.#commit >= received.trustedTo) {
+      if (received.trustedTo > (data.checkpoint?.seq ?? 0)) data.checkpoint = offer.checkpoint;
+      reader.adopt();
+      // Letters can bring the rest.
+      if (data.seen > this.#commit) state.machine.owe('refill');
+      data.seen = 0;
+    }
+    data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
+    data.blobs.triedOffer = offerIdOf(offer);
+    state.changed();
+    announce();
+    return spool.clear();
+  }
+
+  /** Reads a part from the spool, or else from a server. */
+  async #runAt(
+    { key, parts }: HistoryOffer,
+    index: number,
+  ): Promise<EntryRun | 'unreachable' | 'useless'> {
+    const { client, isClosed, roster, spool } = this.#deps;
+    const hash = parts[index] ?? '';
+    const spooled = await spool.read(hash);
+    const part = spooled ?? (await client.download(roster.fileServers, hash));
+    if (part === 'unreachable' || isClosed()) return 'unreachable';
+    if (part === 'missing') return 'useless';
+    if (spooled === null) await spool.write(hash, part);
+    const content = openPart(bytesOfHex(key), { index, isLast: index === parts.length - 1 }, part);
+    return (content && decodeRun(content)) ?? 'useless';
+  }
+
+  async #verify(offer: HistoryOffer): Promise<Verified | 'unreachable' | 'useless'> {
+    const { group, reader } = this.#deps;
+    const { by, seq, signature } = offer.checkpoint;
+    const hash = bytesOfHex(offer.checkpoint.hash);
+    const signed = group.current && checkpointSignedBytes(group.current.id, { seq, hash });
+    if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
+    const [claims, ends, voterSets]: [Verified['claims'][number][], Seq[], Map<Seq, string>] = [
+      [],
+      [],
+      new Map(),
+    ];
+    let last: Entry | undefined;
+    for (const index of offer.parts.keys()) {
+      const run = await this.#runAt(offer, index);
+      if (typeof run === 'string') return run;
+      const records = run.entries.filter(({ kind }) => kind === 'message');
+      const follows =
+        last === undefined ? run.prev.seq <= this.#commit : bytesEqual(last.hash, run.prevHash);
+      last = run.entries.at(-1);
+      if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
+      if (!records.every((one) => group.signatures?.isIntact(one) === true)) return 'useless';
+      for (const one of run.entries)
+        if (one.kind === 'voters') voterSets.set(one.seq, hexOf(one.hash));
+      for (const one of reader.claimsAmong(records))
+        if (voterSets.get(one.seq) === hexOf(one.hash)) claims.push({ by: one.by, seq: one.seq });
+      ends.push(last.seq);
+      this.#report((index + 1) / offer.parts.length / 2);
+    }
+    if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
+    return { claims: [...claims, { by, seq }], ends };
+  }
+
+  /** An empty log knows no voters. It believes the founder, and the members that its welcome came from or named as signers. */
+  #trusts(signer: PeerKey, sender: PeerKey): boolean {
+    const { core, group, state } = this.#deps;
+    const anchors = [group.current?.roots.founder, ...state.data.blobs.welcomedBy];
+    const mayBegin = anchors.includes(signer) || anchors.includes(sender);
+    return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(signer) === true;
+  }
+
+  /** The entries up to one checkpoint may show that the signer of the next one is a voter. */
+  async #adopt(received: ReceivedOffer, { claims, ends }: Verified): Promise<void> {
+    const { core, isClosed, state } = this.#deps;
+    for (let before = -1; before < this.#commit;) {
+      before = this.#commit;
+      const trusted = claims.findLast(({ by }) => this.#trusts(by, received.from));
+      received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
+      state.changed();
+      await state.save();
+      let open: readonly Entry[] = [];
+      for (const [index, end] of ends.entries()) {
+        if (end <= this.#commit || this.#commit >= received.trustedTo) continue;
+        const run = await this.#runAt(received.offer, index);
+        if (typeof run === 'string' || isClosed()) return;
+        const commit = this.#commit;
+        open = [...open, ...run.entries].filter(
+          ({ seq }) => seq > commit && seq <= received.trustedTo,
+        );
+        if (this.#commitEntries(open) === 'refused') return;
+        await core.durable();
+        this.#report((1 + (index + 1) / ends.length) / 2);
+      }
+    }
+  }
+
+  /**
+   * A checkpoint covers every earlier hash of its chain. The replica accepts such a hash only in the name of a voter that it knows at
+   * that point, and the signer may have become one later. After a fork there may be none until a later part.
+   */
+  #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
+    const { core } = this.#deps;
+    const [last, log] = [entries.at(-1), core.replica?.inspect()];
+    if (last === undefined || log === undefined) return 'refused';
+    const voters =
+      log.commitIndex > 0
+        ? [...core.known.keys()]
+        : entries
+            .flatMap((one) => (one.kind === 'voters' ? votersIn(one) : []))
+            .map(({ key }) => key);
+    const by = voters.find((key) => core.replica?.trustsCheckpointBy(key) === true);
+    if (by === undefined) return 'no-voter';
+    const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
+    const { hash, seq } = last;
+    const run = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
+    core.input({ kind: 'mail', mail: { kind: 'checkpoint', by, seq, hash, promised: null, run } });
+    core.drain();
+    return this.#commit >= seq ? 'committed' : 'refused';
+  }
+
+  #report(fraction: number): void {
+    this.fraction = fraction;
+    this.#deps.wakeWithin(0);
+  }
+}

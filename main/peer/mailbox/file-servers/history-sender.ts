@@ -1,0 +1,213 @@
+/**
+ * Seals the entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob keeps texts that are deleted
+ * later, so its key is random, and it is deleted as soon as those devices have it.
+ */
+import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
+import {
+  HISTORY_PARTS_MAX,
+  type HistoryOffer,
+  offerIdOf,
+  type StoredCheckpoint,
+} from '../../../../shared/mailbox/blob-section.ts';
+import { encodeRun, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
+import { turnMsOf } from '../../../../shared/mailbox/planner.ts';
+import { DAY_MS, HOUR_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { hexOf } from '../../bytes.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import type { CoreRunner } from '../../node/runtime/core-runner.ts';
+import type { LogStore } from '../../storage/log-store.ts';
+import { deviceIn, newUpload, type OwnHistory } from '../blob-state.ts';
+import type { LetterComposer } from '../letter-composer.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import type { BlobUploader } from './blob-uploader.ts';
+import { hashOfPart } from './blossom-client.ts';
+import { JobPool } from './job-pool.ts';
+import type { PartSpool } from './part-spool.ts';
+import { BLOB_KEY_BYTES, sealPart } from './sealed-blob.ts';
+
+/** A gap of up to this many entries is left to letters. */
+const GAP_ENTRIES_MAX = 200;
+/** The least time between two histories from this peer for one device. Any member can claim to lack everything. */
+const PAUSE_MS = 6 * HOUR_MS;
+const JOB = 'history';
+
+export interface HistorySenderDeps extends BlobContext {
+  readonly composer: Pick<LetterComposer, 'runOf' | 'snapshot'>;
+  readonly core: Pick<CoreRunner, 'isBound' | 'replica'>;
+  readonly spool: PartSpool;
+  readonly store: Pick<LogStore, 'readEntries'>;
+  readonly uploader: BlobUploader;
+}
+
+export class HistorySender {
+  readonly jobs: JobPool;
+  readonly #deps: HistorySenderDeps;
+  /** When it is this device's turn to meet a need that all members see; null while there is none. */
+  #turnAt: number | null = null;
+
+  constructor(deps: HistorySenderDeps) {
+    this.#deps = deps;
+    this.jobs = new JobPool(deps);
+  }
+
+  /** The offer for the next letter, once its upload has ended with at least one copy. */
+  get offer(): HistoryOffer | null {
+    const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
+    if (offer === null || this.jobs.isRunning(JOB)) return null;
+    return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
+  }
+
+  /** Takes each member's newest letter. */
+  onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
+    const device = deviceIn(this.#deps.state.data.blobs, sender.key);
+    const isFar = this.#commit - receipt.commit > GAP_ENTRIES_MAX;
+    const hasAsked = receipt.wantsRefill || device.isBehind;
+    device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
+    const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
+    // A day later, a device that has not tried an offer has probably missed its letter.
+    if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
+  }
+
+  /** Takes every letter, so that the members don't all upload the same history. */
+  onOffer({ blobs, sentAt }: Letter): void {
+    const offer = blobs?.offer ?? null;
+    if (offer === null) return;
+    for (const key of this.#devicesAmong(offer.to))
+      deviceIn(this.#deps.state.data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
+  }
+
+  /** Takes this device's letters, once they are on a relay. */
+  onPosted(letter: Letter): void {
+    const unannounced = this.#unannounced;
+    this.onOffer(letter);
+    if (unannounced !== undefined && unannounced.offer === letter.blobs?.offer)
+      unannounced.offer = null;
+    if (letter.welcome?.hasHistory !== false) return;
+    for (const key of this.#devicesAmong(letter.recipients))
+      Object.assign(deviceIn(this.#deps.state.data.blobs, key), {
+        isBehind: true,
+        openOffer: null,
+      });
+    this.#turnAt = 0;
+  }
+
+  step(isFlushing: boolean): void {
+    const { roster, spool, state, wakeWithin } = this.#deps;
+    const { blobs, checkpoint } = state.data;
+    if (checkpoint !== null && checkpoint.seq <= this.#commit) blobs.checkpoint = checkpoint;
+    if (this.jobs.isRunning(JOB)) return;
+    for (const one of blobs.histories) if (!this.#isNeeded(one)) this.#discard(one);
+    if (this.offer !== null) return;
+    const [unannounced, servers] = [this.#unannounced, roster.fileServers.join()];
+    if (servers === '') return;
+    if (unannounced !== undefined)
+      return this.jobs.offer(JOB, servers, () => this.#upload(unannounced));
+    if (spool.mayHaveParts) return this.jobs.offer(JOB, '', () => spool.clear());
+    const due = this.#dueDevices;
+    this.#turnAt =
+      due.length === 0 ? null : (this.#turnAt ?? monotonicNow() + turnMsOf(roster.view));
+    if (this.#turnAt === null) return;
+    if (isFlushing || this.#turnAt <= monotonicNow())
+      this.jobs.offer(JOB, '', () => this.#seal(due));
+    else wakeWithin(this.#turnAt - monotonicNow());
+  }
+
+  get #commit(): Seq {
+    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
+  }
+
+  #commitOf(device: PeerKey): Seq {
+    return this.#deps.state.data.members[device]?.commit ?? 0;
+  }
+
+  #devicesAmong(recipients: readonly number[]): readonly PeerKey[] {
+    const keys = this.#deps.roster.others.map(({ member }) => member.key);
+    return keys.filter((key) => recipients.includes(recipientOf(key)));
+  }
+
+  get #unannounced(): OwnHistory | undefined {
+    return this.#deps.state.data.blobs.histories.find(({ offer }) => offer !== null);
+  }
+
+  /** A device without a vote can't sign a checkpoint, so its history ends at one that it holds. */
+  get #dueDevices(): readonly PeerKey[] {
+    const { core, roster, self, state } = this.#deps;
+    const { blobs } = state.data;
+    const end = Math.min(
+      this.#commit,
+      core.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
+    );
+    return roster.absent
+      .map(({ member }) => member.key)
+      .filter((key) => {
+        const { isAble, isBehind, offeredAt, openOffer } = deviceIn(blobs, key);
+        const isWaiting = isBehind && isAble !== false && openOffer === null;
+        return isWaiting && ageOf(offeredAt) >= PAUSE_MS && this.#commitOf(key) < end;
+      });
+  }
+
+  #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
+    const lacks = (key: PeerKey): boolean =>
+      this.#commitOf(key) < seq && deviceIn(this.#deps.state.data.blobs, key).isAble !== false;
+    // Until the announcement this disk has both the blob and its key.
+    const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
+    return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
+  }
+
+  #discard(history: OwnHistory): void {
+    const { blobs } = this.#deps.state.data;
+    blobs.histories = blobs.histories.filter((one) => one !== history);
+    this.#deps.uploader.discard(history.upload);
+  }
+
+  async #checkpoint(): Promise<StoredCheckpoint | null> {
+    const { composer, self, state } = this.#deps;
+    const own = (await composer.snapshot())?.blank.checkpoints.findLast(({ by }) => by === self);
+    if (own === undefined) return state.data.blobs.checkpoint;
+    return { ...own, hash: hexOf(own.hash), signature: hexOf(own.signature) };
+  }
+
+  /** Each part is sealed once and spooled: a deletion may change the entries, and a nonce must not seal two contents. */
+  async #seal(to: readonly PeerKey[]): Promise<boolean> {
+    const { composer, isClosed, log, spool, state, store } = this.#deps;
+    const checkpoint = await this.#checkpoint();
+    let from = Math.min(...to.map((one) => this.#commitOf(one))) + 1;
+    if (checkpoint === null || from > checkpoint.seq) return false;
+    const [key, { seq }] = [secureRandomBytes(BLOB_KEY_BYTES), checkpoint];
+    const parts: string[] = [];
+    while (from <= seq && parts.length < HISTORY_PARTS_MAX) {
+      const entries = await store.readEntries({ from, to: seq, bytesMax: FILE_CHUNK_BYTES });
+      const run = await composer.runOf(entries);
+      if (run === null || isClosed()) return false;
+      from += entries.length;
+      const part = sealPart(key, { index: parts.length, isLast: from > seq }, encodeRun(run));
+      const hash = await hashOfPart(part);
+      await spool.write(hash, part);
+      parts.push(hash);
+    }
+    const { blobs } = state.data;
+    const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
+    for (const one of to) deviceIn(blobs, one).offeredAt = wallNow();
+    if (from <= seq) log.info('history-too-large', { seq });
+    else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
+    state.changed();
+    return true;
+  }
+
+  #upload(history: OwnHistory): Promise<boolean> {
+    const { spool, uploader } = this.#deps;
+    const { parts } = history.upload;
+    return uploader.upload(history.upload, {
+      partCount: parts.length,
+      isRenewal: false,
+      onProgress: () => undefined,
+      sealedPart: async (index) => {
+        const part = await spool.read(parts[index] ?? '');
+        if (part === null) this.#discard(history);
+        return part;
+      },
+    });
+  }
+}

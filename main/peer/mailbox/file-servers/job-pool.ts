@@ -1,0 +1,59 @@
+/** Runs a few jobs at once, each key only once at a time, and a failed one again after an exponential backoff. */
+import { monotonicNow } from '../../clock.ts';
+import type { Logger } from '../../logger.ts';
+
+const RUNNING_MAX = 3;
+const RETRY_MS = 5_000;
+const RETRY_MS_MAX = 10 * 60_000;
+
+export interface JobPoolOwner {
+  readonly log: Logger;
+  /** The owner should offer its due jobs again within this time. */
+  readonly wakeWithin: (ms: number) => void;
+}
+
+export class JobPool {
+  readonly #owner: JobPoolOwner;
+  readonly #running = new Map<string, Promise<void>>();
+  readonly #failed = new Map<
+    string,
+    { readonly count: number; readonly retryAt: number; readonly inputs: string }
+  >();
+
+  constructor(owner: JobPoolOwner) {
+    this.#owner = owner;
+  }
+
+  get running(): readonly Promise<void>[] {
+    return [...this.#running.values()];
+  }
+
+  isRunning(key: string): boolean {
+    return this.#running.has(key);
+  }
+
+  hasFailed(key: string): boolean {
+    return this.#failed.has(key);
+  }
+
+  /** Starts `job` if it may run now. It resolves with whether it has succeeded. Changed `inputs` end a backoff. */
+  offer(key: string, inputs: string, job: () => Promise<boolean>): void {
+    const { log, wakeWithin } = this.#owner;
+    if (this.#running.has(key) || this.#running.size >= RUNNING_MAX) return;
+    if (this.#failed.get(key)?.inputs !== inputs) this.#failed.delete(key);
+    const { count = 0, retryAt = 0 } = this.#failed.get(key) ?? {};
+    if (retryAt > monotonicNow()) return wakeWithin(retryAt - monotonicNow());
+    const run = async (): Promise<void> => {
+      // A full disk, for example.
+      const isDone = await job().catch((error: unknown) =>
+        log.warn('transfer-failed', { why: String(error) }),
+      );
+      const backoffMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** count);
+      if (isDone === true) this.#failed.delete(key);
+      else this.#failed.set(key, { count: count + 1, retryAt: monotonicNow() + backoffMs, inputs });
+      this.#running.delete(key);
+      wakeWithin(0);
+    };
+    this.#running.set(key, run());
+  }
+}

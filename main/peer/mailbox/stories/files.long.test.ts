@@ -1,0 +1,158 @@
+/** Files between members who are never online together. */
+import { randomBytes } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
+import type { Peer } from '../../assembly/peer.ts';
+import { finalAt, until, valueOf } from '../../node/testing/peers.ts';
+import { DAY_MS, letPass, type Person, quit, World } from './testing/world.ts';
+
+const FORM = randomBytes(90_000);
+const VIDEO = randomBytes(5 * FILE_CHUNK_BYTES + 7);
+
+async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
+  const intake = await peer.files.take();
+  for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
+    await intake?.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
+  const file = { digest: await intake?.end(), size: bytes.length, name: 'a.bin', media: 'file' };
+  return valueOf(
+    await peer.messages.sendFile(
+      { ...file, width: 0, height: 0, preview: new Uint8Array(0) },
+      { text: '' },
+    ),
+  );
+}
+
+async function leaveFile(sender: Person, bytes: Buffer): Promise<string> {
+  const peer = await sender.startAndRead();
+  const message = await sendFile(peer, bytes);
+  await quit(peer);
+  return message;
+}
+
+async function expectFile(peer: Peer, message: string, bytes: Buffer): Promise<void> {
+  await until(() => expect(peer.files.stateOf(message)?.here).toBe(bytes.length));
+  expect(bytes.equals(await peer.files.read(message, 0, bytes.length))).toBe(true);
+}
+
+function expectMail(peer: Peer, message: string, mail: object): Promise<void> {
+  return until(() => expect(peer.files.stateOf(message)?.mail).toMatchObject(mail));
+}
+
+function countOf({ servers }: World, method: string): number {
+  return servers
+    .flatMap(({ requests }) => requests)
+    .filter((one) => one.method === method && one.status >= 200 && one.status < 300).length;
+}
+
+test('a file arrives without a quorum, its sender learns who has it, and its deletion empties the servers', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.threeVoters();
+  let peer = await ada.startAndRead();
+  const message = await sendFile(peer, FORM);
+  expect(peer.files.stateOf(message)?.isUndelivered).toBe(true);
+  await expectMail(peer, message, { kind: 'stored', copies: 2, awaitedBy: { length: 2 } });
+  expect(peer.files.undelivered).toBe(0);
+  await quit(peer);
+  for (const { blobs } of world.servers) {
+    expect([...blobs.values()].map(({ length }) => length)).toEqual([129 * 1024]);
+    expect(Buffer.concat([...blobs.values()]).includes(FORM.subarray(0, 16))).toBe(false);
+  }
+
+  peer = await ben.start();
+  await expectFile(peer, message, FORM);
+  const { key } = peer.status();
+  await quit(peer);
+
+  peer = await ada.start();
+  await expectMail(peer, message, { receivedBy: [key], awaitedBy: { length: 1 } });
+  valueOf(await peer.messages.deleteMessage({ id: message }));
+  await until(() => expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]));
+});
+
+test('an interrupted upload and an interrupted download both go on where they stopped', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.pairByMail();
+  const cutAfter = (requestsLeft: number) =>
+    world.servers.forEach(({ habits }) => Object.assign(habits, { requestsLeft }));
+  cutAfter(4);
+  let peer = await ada.startAndRead();
+  const message = await sendFile(peer, VIDEO);
+  await expectMail(peer, message, { kind: 'refused', copies: 0 });
+  await until(() => expect(peer.status().mailbox?.unposted).toBe(1));
+  await peer.leave();
+  cutAfter(Infinity);
+  await quit(await ada.startAndRead());
+  expect(countOf(world, 'PUT')).toBe(2 * 6);
+
+  cutAfter(1);
+  const before = countOf(world, 'GET');
+  peer = await ben.start();
+  await expectMail(peer, message, { kind: 'unreachable' });
+  expect(peer.files.stateOf(message)?.here).toBe(2 * FILE_CHUNK_BYTES);
+  await peer.leave();
+  cutAfter(Infinity);
+  await expectFile(await ben.start(), message, VIDEO);
+  expect(countOf(world, 'GET') - before).toBe(6);
+});
+
+test('with one server that drops uploads, the file arrives, and does not count as stored', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.pairByMail();
+  world.servers[0].habits.drops = true;
+  const peer = await ben.startAndRead();
+  const message = await sendFile(peer, FORM);
+  await expectMail(peer, message, { kind: 'refused', copies: 1 });
+  await quit(peer);
+  await expectFile(await ada.start(), message, FORM);
+});
+
+test('what the servers have forgotten, any holder uploads again: on request, and after two days', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben, cleo] = await world.threeVoters();
+  const forget = () => world.servers.forEach(({ blobs }) => blobs.clear());
+  const message = await leaveFile(ada, FORM);
+  let peer = await ben.start();
+  await expectFile(peer, message, FORM);
+  await quit(peer);
+  expect(countOf(world, 'PUT')).toBe(2);
+
+  forget();
+  peer = await cleo.start();
+  await expectMail(peer, message, { kind: 'gone' });
+  await quit(peer);
+  await quit(await ben.startAndRead());
+  expect(countOf(world, 'PUT')).toBe(4);
+
+  forget();
+  letPass(2 * DAY_MS);
+  await quit(await ben.startAndRead());
+  await expectFile(await cleo.start(), message, FORM);
+});
+
+test('a large file waits on a metered connection until it is asked for, and a larger one is never uploaded', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.pairByMail();
+  const huge = await leaveFile(ada, Buffer.alloc(MAILED_FILE_BYTES_MAX + 1));
+  expect(countOf(world, 'PUT')).toBe(0);
+  const message = await leaveFile(ada, VIDEO);
+  ben.fileServers = { ...ben.fileServers, isMetered: () => true };
+  const peer = await ben.start();
+  await expectMail(peer, huge, { kind: 'too-large' });
+  await expectMail(peer, message, { kind: 'metered' });
+  peer.files.want(message, true);
+  await expectFile(peer, message, VIDEO);
+});
+
+test('only an admin chooses the servers, and without them nothing is uploaded', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.pairByMail();
+  let peer = await ben.startAndRead();
+  expect(await peer.mailbox.chooseFileServers({ servers: [] })).toMatchObject({ ok: false });
+  await quit(peer);
+  peer = await ada.startAndRead();
+  await finalAt(peer, peer.mailbox.chooseFileServers({ servers: [] }));
+  await quit(peer);
+  await leaveFile(ada, FORM);
+  expect(world.servers.flatMap(({ requests }) => requests)).toEqual([]);
+});

@@ -1,0 +1,29 @@
+/** An HTTP client for bodies that fit in memory, imported as `#platform/http`. */
+
+export interface HttpRequest {
+  readonly url: string;
+  readonly method: 'DELETE' | 'GET' | 'HEAD' | 'PUT';
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array | undefined;
+  /** SSRF guard for `https://`, as in `WebSocketOptions`. */
+  readonly isPublicOnly: boolean;
+  /** A longer response ends the request. */
+  readonly responseBytesMax: number;
+  /** The caller's timeout. */
+  readonly signal: AbortSignal;
+  /** Called whenever a piece of the response's body arrives. */
+  readonly onData: () => void;
+}
+
+export interface HttpResponse {
+  readonly status: number;
+  /** The `Date` header, milliseconds since 1970. NaN if it is missing, or hidden from a page. */
+  readonly date: number;
+  readonly body: Uint8Array;
+}
+
+/** `forbidden`: the SSRF guard refused, and no connection was attempted. */
+export type HttpOutcome = HttpResponse | 'forbidden' | 'lost';
+
+/** Never rejects, and sends no cookie. A redirect counts as `lost`, because a page can't check where it leads. */
+export declare function httpRequest(request: HttpRequest): Promise<HttpOutcome>;

@@ -1,0 +1,48 @@
+/** `httpRequest` on `node:http` and `node:https`. */
+import { lookup } from 'node:dns/promises';
+import { Agent, type IncomingMessage, request as plainRequest } from 'node:http';
+import { Agent as SecureAgent, request as secureRequest } from 'node:https';
+import type { HttpOutcome, HttpRequest } from '../peer/platform/http.ts';
+import { pinnedLookup, publicAddressesOf } from './websocket.ts';
+
+/** The parts of one transfer share a connection. Node's global agents may hold sockets that no SSRF guard has checked. */
+const POOL = { keepAlive: true, timeout: 2_000 };
+const [plainAgent, secureAgent] = [new Agent(POOL), new SecureAgent(POOL)];
+
+export function httpRequest(request: HttpRequest): Promise<HttpOutcome> {
+  return send(request).catch(() => 'lost');
+}
+
+async function send(request: HttpRequest): Promise<HttpOutcome> {
+  const { body, headers, isPublicOnly, method, onData, responseBytesMax, signal } = request;
+  const url = new URL(request.url);
+  const addresses = isPublicOnly
+    ? await publicAddressesOf(url, (host) => lookup(host, { all: true }), 'https:')
+    : undefined;
+  if (addresses === null) return 'forbidden';
+  const options = {
+    headers,
+    method,
+    signal,
+    ...(addresses && { lookup: pinnedLookup(addresses) }),
+  };
+  const outgoing =
+    url.protocol === 'https:'
+      ? secureRequest(url, { ...options, agent: secureAgent })
+      : plainRequest(url, { ...options, agent: plainAgent });
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    outgoing.on('response', resolve).on('error', reject).on('close', reject).end(body);
+  });
+  const pieces: Buffer[] = [];
+  let length = 0;
+  for await (const piece of response as AsyncIterable<Buffer>) {
+    if ((length += piece.length) > responseBytesMax) return 'lost';
+    pieces.push(piece);
+    onData();
+  }
+  // A server may answer without reading the body.
+  if (!outgoing.writableFinished) outgoing.destroy();
+  const status = response.statusCode ?? 0;
+  if (status >= 300 && status < 400) return 'lost';
+  return { status, date: Date.parse(response.headers.date ?? ''), body: Buffer.concat(pieces) };
+}

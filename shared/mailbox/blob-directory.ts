@@ -1,0 +1,69 @@
+/** The group's file servers and blob pointers, derived from the control records. Pending records count too. */
+import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
+import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
+import { type IsSigned, payloadOf } from '../record/payload.ts';
+import { BLOB_POINTER, FILE_SERVERS } from '../record/record.ts';
+import type { Roster } from '../record/roster.ts';
+import { retainableCopy } from './directory.ts';
+
+/** Any member can write a false pointer, so only this many are tried for one message. */
+const POINTERS_MAX = 4;
+
+type Signed<Content> = Content & { readonly record: Message };
+
+export class BlobDirectory {
+  readonly #isSigned: IsSigned;
+  #committed: Signed<FileServerChoice> | null = null;
+  readonly #pending = new Map<MessageId, Signed<FileServerChoice>>();
+  /** Each member's newest pointer, by message. Signatures are checked on first use, which keeps the start quick. */
+  readonly #pointers = new Map<
+    MessageId,
+    Map<PeerKey, Signed<BlobPointer> & { isValid?: boolean }>
+  >();
+
+  constructor(isSigned: IsSigned) {
+    this.#isSigned = isSigned;
+  }
+
+  /** Call it in log order. */
+  applyCommitted(
+    entry: Message & { readonly seq: Seq },
+    roster: Pick<Roster, 'mayFinallyChooseRelays'>,
+  ): void {
+    this.applyPending(entry);
+    const choice = entry.body[0] === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
+    if (choice === undefined) return;
+    this.#pending.delete(entry.id);
+    if (roster.mayFinallyChooseRelays(entry.author, entry.seq)) this.#committed = choice;
+  }
+
+  applyPending(message: Message): void {
+    const { author, body, id } = message;
+    if (body[0] !== FILE_SERVERS && body[0] !== BLOB_POINTER) return;
+    const [payload, record] = [payloadOf(body), retainableCopy(message)];
+    if (payload.kind === 'file-servers' && this.#isSigned(message)) {
+      this.#pending.set(id, { ...payload, record });
+    } else if (payload.kind === 'blob-pointer') {
+      if (!this.#pointers.has(payload.target)) this.#pointers.set(payload.target, new Map());
+      this.#pointers.get(payload.target)?.set(author, { ...payload, record });
+    }
+  }
+
+  /** The newest pending choice of an admin, or else the last committed one. Null until an admin has decided. */
+  choice(roster: Pick<Roster, 'mayChooseRelays'>): Signed<FileServerChoice> | null {
+    const pending = [...this.#pending.values()]
+      .filter(({ record }) => roster.mayChooseRelays(record.author))
+      .sort((a, b) => a.record.sentAt - b.record.sentAt);
+    return pending.at(-1) ?? this.#committed;
+  }
+
+  /** The pointers to try for a message: that of `first`, then the newest ones. */
+  pointersTo(message: MessageId, first: PeerKey): readonly Signed<BlobPointer>[] {
+    return [...(this.#pointers.get(message)?.values() ?? [])]
+      .reverse()
+      .sort((a, b) => Number(b.record.author === first) - Number(a.record.author === first))
+      .slice(0, POINTERS_MAX)
+      .filter((one) => (one.isValid ??= this.#isSigned(one.record)));
+  }
+}

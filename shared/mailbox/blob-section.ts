@@ -1,0 +1,94 @@
+/**
+ * The part of a letter that is about sealed blobs. It follows the push section, where older apps don't look.
+ *
+ *     has · wants · tried offer 4 · flag 1 · [recipients · key 32 · parts · signer 32 · seq 8 · hash 32 · signature 64]
+ */
+import type { PeerKey, Seq } from '../model.ts';
+import type { ByteReader } from '../protocol/wire/byte-reader.ts';
+import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
+import { shortIdOf } from '../push/section.ts';
+import { readPartHashes, writePartHashes } from '../record/file-servers.ts';
+
+export const HAS_MAX = 512;
+export const WANTS_MAX = 32;
+/** A part holds 1 MiB of entries. */
+export const HISTORY_PARTS_MAX = 128;
+const RECIPIENTS_MAX = 255;
+
+/** A `SignedCheckpoint` with its bytes in hex. */
+export interface StoredCheckpoint {
+  readonly by: PeerKey;
+  readonly seq: Seq;
+  readonly hash: string;
+  readonly signature: string;
+}
+
+/** Points to a sealed blob with consecutive entries, the last of which is that of the checkpoint. */
+export interface HistoryOffer {
+  /** The devices that it was made for, by `recipientOf`. */
+  readonly to: readonly number[];
+  /** Random; hex. */
+  readonly key: string;
+  readonly parts: readonly string[];
+  readonly checkpoint: StoredCheckpoint;
+}
+
+/** Files are named by the `shortIdOf` their messages. */
+export interface BlobSection {
+  /** The recent files that the sender has whole. */
+  readonly has: readonly number[];
+  /** The files that the sender is trying to download, and that no server has. */
+  readonly wants: readonly number[];
+  /** The last history offer that the sender has loaded or given up, by {@link offerIdOf}; 0 if none. */
+  readonly triedOffer: number;
+  readonly offer: HistoryOffer | null;
+}
+
+export function offerIdOf({ parts: [first = '0'] }: HistoryOffer): number {
+  return shortIdOf(first);
+}
+
+function writeIds(w: ByteWriter, ids: readonly number[]): void {
+  w.u16(ids.length);
+  for (const id of ids) w.u32(id);
+}
+
+function readIds(r: ByteReader, max: number): readonly number[] {
+  const length = r.count(r.u16(), 4);
+  if (length > max) r.fail('too many items');
+  return Array.from({ length }, () => r.u32());
+}
+
+export function writeBlobSection(
+  w: ByteWriter,
+  { has, offer, triedOffer, wants }: BlobSection,
+): void {
+  writeIds(w, has);
+  writeIds(w, wants);
+  w.u32(triedOffer);
+  w.u8(Number(offer !== null));
+  if (offer === null) return;
+  const { by, hash, seq, signature } = offer.checkpoint;
+  writeIds(w, offer.to);
+  w.key(offer.key);
+  writePartHashes(w, offer.parts);
+  w.key(by);
+  w.u53(seq);
+  for (const hex of [hash, signature.slice(0, 64), signature.slice(64)]) w.key(hex);
+}
+
+export function readBlobSection(r: ByteReader): BlobSection {
+  return {
+    has: readIds(r, HAS_MAX),
+    wants: readIds(r, WANTS_MAX),
+    triedOffer: r.u32(),
+    offer: r.flag()
+      ? {
+          to: readIds(r, RECIPIENTS_MAX),
+          key: r.key(),
+          parts: readPartHashes(r, HISTORY_PARTS_MAX),
+          checkpoint: { by: r.key(), seq: r.u53(), hash: r.key(), signature: r.key() + r.key() },
+        }
+      : null,
+  };
+}
