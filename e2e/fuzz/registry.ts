@@ -11,6 +11,7 @@ export const fuzzTargets = {
   sessions: async () => (await import('./targets/sessions.ts')).sessions(),
   pieces: async () => (await import('./targets/segmentation.ts')).pieces(),
   'relay-replies': async () => (await import('./targets/relay-replies.ts')).relayReplies(),
+  'sealed-blobs': async () => (await import('./targets/sealed-blobs.ts')).sealedBlobs(),
   envelopes: async () => (await import('./targets/envelopes.ts')).envelopes(),
   notes: async () => (await import('./targets/notes.ts')).notes(),
   pages: async () => (await import('./targets/pages.ts')).pages(),

@@ -73,6 +73,17 @@ const full: Letter = {
       { owner: ada.identity.publicKey, version: 1, content: '{}', signature: 'ab'.repeat(64) },
     ],
   },
+  blobs: {
+    has: [1],
+    wants: [2],
+    triedOffer: 3,
+    offer: {
+      to: [1],
+      key: keyOf(5),
+      parts: [keyOf(6)],
+      checkpoint: { by: keyOf(3), seq: 3, hash: keyOf(7), signature: 'cd'.repeat(64) },
+    },
+  },
   run: { prev: POSITION_ZERO, prevHash: hash, entries },
   checkpoints: [{ by: keyOf(3), seq: 3, hash, signature }],
   messages: [messageOf(3, 2), messageOf(4, 2, 3)],

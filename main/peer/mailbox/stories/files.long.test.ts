@@ -66,7 +66,7 @@ test('a file arrives without a quorum, its sender learns who has it, and its del
 
   peer = await ada.start();
   await expectMail(peer, message, { receivedBy: [key], awaitedBy: { length: 1 } });
-  valueOf(await peer.messages.deleteMessage({ id: message }));
+  valueOf(await peer.messages.deleteMessage({ message }));
   await until(() => expect(world.servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]));
 });
 

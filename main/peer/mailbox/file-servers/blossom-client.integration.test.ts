@@ -1,0 +1,55 @@
+import { randomBytes } from 'node:crypto';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { startTestFileServer } from '../../../platform/test-relay/test-file-server.ts';
+import { BlossomClient, hashOfPart, probeFileServer, SILENCE_MS } from './blossom-client.ts';
+
+const PART = randomBytes(20_000);
+const HASH = await hashOfPart(PART);
+
+async function serverWith(habits = {}) {
+  const server = await startTestFileServer();
+  onTestFinished(() => server.close());
+  Object.assign(server.habits, habits);
+  server.blobs.set(HASH, PART);
+  return server;
+}
+
+test.each([
+  [{}, 'keeps'],
+  [{ clockOffsetMs: 86_400_000 }, 'keeps'],
+  [{ clockOffsetMs: -86_400_000 }, 'keeps'],
+  [{ drops: true }, 'dropping'],
+  [{ lies: true }, 'dropping'],
+  [{ refuses: true }, 'refusing'],
+  [{ floods: true }, 'unreachable'],
+])('the probe of a server with %o says %s', async (habits, result) => {
+  const { url } = await serverWith(habits);
+  expect(await probeFileServer(url, [url])).toEqual({ url, result });
+});
+
+test('a private address is contacted neither by a group’s choice nor by a redirect', async () => {
+  const inner = await serverWith();
+  for (const url of [inner.url, inner.url.replace('http', 'https')])
+    expect(await probeFileServer(url, [])).toMatchObject({ result: 'forbidden' });
+  const { url } = await serverWith({ redirectsTo: inner.url });
+  expect(await new BlossomClient([url], randomBytes(32)).download([url], HASH)).toBe('unreachable');
+  expect(inner.requests).toEqual([]);
+});
+
+test.each(['lies', 'floods', 'stalls'])(
+  'a server that %s is asked once, and then the other one',
+  async (habit) => {
+    const [bad, good] = [await serverWith({ [habit]: true }), await serverWith()];
+    const urls = [bad.url, good.url];
+    const client = new BlossomClient(urls, randomBytes(32));
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const first = client.download(urls, HASH);
+    if (habit === 'stalls') {
+      await vi.waitFor(() => expect(bad.requests).toHaveLength(1));
+      vi.advanceTimersByTime(SILENCE_MS);
+    }
+    expect([await first, await client.download(urls, HASH)]).toEqual([PART, PART]);
+    expect(bad.requests).toHaveLength(1);
+  },
+);
