@@ -39,7 +39,11 @@ async function inGroup(measure: (group: Cluster) => Promise<void>): Promise<void
     ...relays.flatMap(({ url }) => ['--mailbox', url]),
     ...servers.flatMap(({ url }) => ['--file-server', url]),
   ]);
-  await measure(group).finally(() => group.close());
+  try {
+    await measure(group);
+  } finally {
+    await group.close();
+  }
 }
 
 /** The seconds until `isDone`, and by how many MB the peer's memory has grown at most. */
