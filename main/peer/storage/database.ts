@@ -322,6 +322,7 @@ export class LogDatabase {
       if (only === 'voters') return readVoters.iterate(from, to);
       if (only === 'files') return readFiles.iterate(from, to);
       if (only === 'notes') return readNotes.iterate(from, to);
+      if (only === 'lists-and-changes') return this.#run.readListsAndChanges.iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
       return readEdits.iterate(bytesOfHex(only.editsBy), from, to);
     };

@@ -23,6 +23,7 @@ export interface LogStatements {
   readonly readControlRecords: SqlStatement;
   readonly readFiles: SqlStatement;
   readonly readNotes: SqlStatement;
+  readonly readListsAndChanges: SqlStatement;
   readonly readEdits: SqlStatement;
 }
 
@@ -79,6 +80,13 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_notes
            WHERE ${IS_NOTE} AND seq BETWEEN ? AND ? ORDER BY seq`,
+      )
+      .raw(),
+    readListsAndChanges: db
+      .prepare(
+        `SELECT ${LOG_COLUMNS} FROM log
+           WHERE kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25')
+           AND seq BETWEEN ? AND ? ORDER BY seq`,
       )
       .raw(),
     readEdits: db

@@ -65,13 +65,15 @@ export interface EntryRange {
   readonly to: Seq;
   /**
    * Filter: voter sets, control records (shared/record/record.ts), records with a file, notes, one author's edits, link
-   * previews and added options, or a single message. Without it, all entries.
+   * previews and added options, or a single message. Without it, all entries. `lists-and-changes` are all lists, edits,
+   * added options and authors' moves; they are read rarely, and have no index.
    */
   readonly only?:
     | 'voters'
     | 'control-records'
     | 'files'
     | 'notes'
+    | 'lists-and-changes'
     | { readonly editsBy: PeerKey }
     | { readonly message: MessageId };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */
