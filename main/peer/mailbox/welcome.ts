@@ -6,7 +6,7 @@ import { isCurrentMember, type PeerKey, type Seq } from '../../../shared/model.t
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { contextSlotOf, subjectOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record.ts';
+import { isAdmission, MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -15,10 +15,11 @@ import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
+import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;
-/** Without the history, this much of a welcome stays free for the newest messages. */
-const NEWEST_BYTES_MIN = 12 * 1024;
+/** Without the history, this much of a welcome stays free for the newest messages. In a large group the highlights get up to half. */
+const NEWEST_BYTES = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
 /** Enough for about twenty members. */
 const DIRECTORY_BYTES_MAX = 16 * 1024;
@@ -35,10 +36,6 @@ export interface WelcomeDeps {
   readonly store: Pick<LogStore, 'readEntries'>;
 }
 
-function bytesOf(records: readonly Message[]): number {
-  return records.reduce((sum, record) => sum + sizeOf(record), 0);
-}
-
 /** Null while this peer's own admission is unknown here. */
 export async function composeWelcome(
   deps: WelcomeDeps,
@@ -49,6 +46,7 @@ export async function composeWelcome(
   // Without the detached records, the newcomer could turn to relays that this peer knows to be replaced.
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
+  const unnumbered = [...detached.all(), ...attached];
   const credentials = group.admission?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);
@@ -64,12 +62,40 @@ export async function composeWelcome(
   if (entries.length === commit && bytesOf([...entries, ...pending]) <= room) {
     return composer.withEntries({ ...empty, messages: pending }, entries);
   }
-  const control = await membershipRecords(deps, { who, commit, pending }, room - NEWEST_BYTES_MIN);
-  const newest = await newestRecords(deps.history, commit, pending, room - bytesOf(control));
-  const messages = [
-    ...new Map([...control, ...newest].map((one) => [one.id, messageOf(one)])).values(),
-  ].filter((one) => !isVoidAdmission(one, group));
+  const messages = await partialRecords(deps, { who, commit, pending }, unnumbered, room);
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
+}
+
+/** In log order, so that the newcomer judges each record by the rights that its author had then. */
+async function partialRecords(
+  deps: WelcomeDeps,
+  scope: Scope,
+  unnumbered: readonly Message[],
+  room: number,
+): Promise<readonly Message[]> {
+  const { group, history } = deps;
+  const control = await membershipRecords(deps, scope, room - NEWEST_BYTES);
+  const admitted = new Set(control.filter(({ body }) => isAdmission(body)).map(subjectOf));
+  const isIntroduced = (device: PeerKey): boolean =>
+    admitted.has(device) || group.roster?.admittedDevices.get(device)?.admission === null;
+  const free = room - bytesOf(control);
+  const highlights = await highlightRecords(
+    deps,
+    { commit: scope.commit, unnumbered, isIntroduced },
+    free - Math.min(NEWEST_BYTES, free / 2),
+  );
+  const newest = await newestRecords(history, scope, [...control, ...highlights], room);
+  const arrival = new Map(unnumbered.map(({ id }, at) => [id, at]));
+  const others = [...highlights, ...newest].sort(
+    (a, b) => (arrival.get(a.id) ?? -1) - (arrival.get(b.id) ?? -1),
+  );
+  return distinct([...control, ...others].sort(byLogOrder)).filter(
+    (one) => !isVoidAdmission(one, group),
+  );
+}
+
+function distinct(records: readonly Message[]): readonly Message[] {
+  return [...new Map(records.map((one) => [one.id, messageOf(one)])).values()];
 }
 
 /** The records with which this peer could find its group again from an empty log. */
@@ -133,23 +159,29 @@ async function membershipRecords(
   return all.filter((record) => kept.has(record));
 }
 
-/** Reduced pictures get only the room that the other records leave. */
+/** Fills what `chosen` leaves of `room`. Reduced pictures get only the room that the other records leave. */
 async function newestRecords(
   history: History,
-  commit: Seq,
-  pending: readonly Message[],
+  { commit, pending }: Scope,
+  chosen: readonly Message[],
   room: number,
 ): Promise<readonly Message[]> {
   const entries = await history.entries(
     Math.max(1, commit - NEWEST_ENTRIES_MAX + 1),
     NEWEST_ENTRIES_MAX,
   );
+  const ids = new Set(chosen.map(({ id }) => id));
+  // A chosen list has its current picks already. Any other could seat a member who has left.
+  const isCovered = ({ body, id }: Message): boolean => {
+    const said = payloadOf(body);
+    return ids.has(id) || (said.kind === 'pick' && ids.has(said.message));
+  };
   const records = [
     ...entries.filter(({ kind, seq }) => kind === 'message' && seq <= commit),
     ...pending,
-  ];
+  ].filter((record) => !isCovered(record));
   const newest = new Set<Message>();
-  let used = 0;
+  let used = bytesOf(chosen);
   for (const isPicture of [false, true]) {
     for (const record of records.toReversed()) {
       if ((record.body[0] === REDUCED_PICTURE) !== isPicture) continue;

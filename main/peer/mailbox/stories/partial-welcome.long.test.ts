@@ -1,0 +1,162 @@
+/** What a newcomer by mail sees of a history that is too long for a welcome. */
+import { expect, test } from 'vitest';
+import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
+import { foldPending } from '../../../../shared/view/changes.ts';
+import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
+import type { Peer } from '../../assembly/peer.ts';
+import { finalAt, linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import {
+  finalTexts,
+  namesAt,
+  pendingTexts,
+  type Person,
+  quit,
+  requestToJoin,
+  World,
+} from './testing/world.ts';
+
+const FILLER = '.'.repeat(500);
+
+async function found(person: Person): Promise<Peer> {
+  const peer = await person.start();
+  await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+  return peer;
+}
+
+async function pinned(peer: Peer, text: string): Promise<string> {
+  const message = await finalAt(peer, peer.messages.sendMessage(text));
+  await finalAt(peer, peer.info.pinMessage({ message, isOn: true }));
+  return message;
+}
+
+function poll(peer: Peer, text: string): Promise<string> {
+  const options = ['soup', 'rice'].map((label) => ({ label, seats: 0 }));
+  return finalAt(peer, peer.messages.sendList({ text, look: 'poll', isSingle: true, options }));
+}
+
+async function bury(peer: Peer): Promise<void> {
+  for (let n = 0; n < 150; n++) void peer.messages.sendMessage(FILLER);
+  await finalAt(peer, peer.messages.sendMessage('newest'));
+}
+
+/** Resolves with the guest, who is the only one online. */
+async function admit(host: Person, running: Peer, guest: Person): Promise<Peer> {
+  const invite = await linkOf(running);
+  await running.close();
+  // The backlog is posted before the admission, or its letters would reach the guest too. A new run has a full burst for that.
+  await quit(await host.startAndRead());
+  await requestToJoin(guest, invite);
+  const admitter = await host.startAndRead();
+  await until(() => expect(namesAt(admitter)).toContain(guest.name));
+  await quit(admitter);
+  const peer = await guest.start({ invite });
+  await until(() => expect(peer.status().mailbox?.state).toBe('on'));
+  expect(peer.status().commit).toBe(0);
+  return peer;
+}
+
+/** The rows that are not final, folded as in the window. */
+function shownAt(peer: Peer) {
+  const { rows } = foldPending(orderPending(peer.history.pending(), pendingOrderOf(peer.status())));
+  return rows.filter(({ text }) => text !== FILLER);
+}
+
+function infoAt(peer: Peer) {
+  const { description, infoRestricted, pins } = peer.status();
+  return { description, infoRestricted, pins };
+}
+
+test('a newcomer sees the old description, pins and open lists, and picks before the history arrives', async () => {
+  const world = await World.create();
+  const people = [world.person(2, 'Ada'), world.person(1, 'Ben')] as const;
+  let ada = await found(people[0]);
+  for (const text of ['Walks', 'Hikes']) valueOf(await ada.info.describeGroup({ text }));
+  const door = await pinned(ada, 'door 1');
+  for (const text of ['door 2', 'door 3'])
+    valueOf(await ada.messages.editMessage({ message: door, text }));
+  valueOf(await ada.info.restrictInfo({ isOn: true }));
+  valueOf(await ada.info.pinMessage({ message: await pinned(ada, 'unpinned'), isOn: false }));
+  for (const make of [pinned, poll]) {
+    valueOf(await ada.messages.deleteMessage({ message: await make(ada, 'deleted') }));
+    valueOf(await ada.messages.hideMessage({ message: await make(ada, 'hidden'), isHidden: true }));
+  }
+  valueOf(await ada.lists.closeList({ message: await poll(ada, 'closed') }));
+  const decided = await poll(ada, 'decided');
+  valueOf(await ada.lists.pick({ message: decided, option: 2, isOn: true }));
+  valueOf(await ada.lists.closeList({ message: decided }));
+  valueOf(await ada.info.pinMessage({ message: decided, isOn: true }));
+  const message = await poll(ada, 'dinner');
+  valueOf(await ada.lists.addOption({ message, label: 'pasta', seats: 0 }));
+  for (const option of [3, 1, 3]) valueOf(await ada.lists.pick({ message, option, isOn: true }));
+  await bury(ada);
+  const [info, { key }] = [infoAt(ada), ada.status()];
+
+  let ben = await admit(people[0], ada, people[1]);
+  expect(infoAt(ben)).toEqual(info);
+  valueOf(await ben.lists.checkedPick({ message, option: 3, isOn: true }));
+  await quit(ben);
+  ben = await people[1].startAndRead();
+  const options = [{ by: [] }, { by: [] }, { label: 'pasta', by: [key, ben.status().key] }];
+  expect(infoAt(ben)).toEqual(info);
+  expect(shownAt(ben)).toMatchObject([
+    { text: 'door 3' },
+    { text: 'decided', list: { isClosed: true, options: [{ by: [] }, { by: [key] }] } },
+    { text: 'dinner', list: { isClosed: false, options } },
+    { text: 'newest' },
+  ]);
+
+  await quit(ben);
+  ada = await people[0].startAndRead();
+  ben = await people[1].start({ invite: await linkOf(ada) });
+  await until(async () => {
+    expect(await ben.lists.resultOf(message)).toMatchObject({ list: { options } });
+    expect(ben.history.pending()).toEqual([]);
+  });
+  expect(await finalTexts(ben)).toEqual(await finalTexts(ada));
+  expect(infoAt(ben)).toEqual(info);
+});
+
+test('among 30 members the latest pins go before the lists, and leave room for the newest messages', async () => {
+  const world = await World.create();
+  const host = world.person(100, 'Ada');
+  const ada = await found(host);
+  const message = await poll(ada, 'dinner');
+  const keys: string[] = [];
+  for (let id = 2; id <= 30; id++) {
+    const guest = await world
+      .person(id, `Guest ${id}`)
+      .start({ invite: await linkOf(ada), learner: true });
+    await until(() => expect(guest.status().mailbox?.state).toBe('on'));
+    await until(async () => {
+      await guest.mailbox.flush();
+      const entries = await ada.history.entries(1, 1_000);
+      expect(entries.filter(({ body }) => body[0] === MAILBOX_KEY)).toHaveLength(id);
+    });
+    if (id === 2) await finalAt(ada, guest.info.describeGroup({ text: 'Hikes' }));
+    await finalAt(ada, guest.lists.pick({ message, option: 1, isOn: true }));
+    keys.push(guest.status().key);
+    await guest.close();
+  }
+  await finalAt(ada, ada.membership.removeMember({ who: keys[0] }));
+  for (let n = 0; n < 20; n++) await pinned(ada, 'p'.repeat(2_000));
+  valueOf(await ada.info.pinMessage({ message, isOn: true }));
+  await poll(ada, 'q'.repeat(3_000));
+  await bury(ada);
+  const info = infoAt(ada);
+
+  const ben = await admit(host, ada, world.person(1, 'Ben'));
+  const { description, pins = [] } = infoAt(ben);
+  expect(description?.text).toBe('Hikes');
+  await until(() => expect(namesAt(ben)).toContain('Guest 30'));
+  expect(pins.length).toBeGreaterThan(2);
+  expect(pins).toEqual(info.pins.slice(0, pins.length));
+  expect(shownAt(ben)).toMatchObject([
+    { list: { options: [{ by: keys.slice(1) }, { by: [] }] } },
+    ...pins
+      .slice(1)
+      .map((pin) => ({ id: pin.message }))
+      .reverse(),
+    { text: 'newest' },
+  ]);
+  expect(pendingTexts(ben).filter((text) => text === FILLER).length).toBeGreaterThan(10);
+}, 120_000);

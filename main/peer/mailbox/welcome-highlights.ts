@@ -1,0 +1,263 @@
+/** Selects what a partial welcome carries however old it is: the description, the pinned messages and the open lists. */
+import type { InfoChange } from '../../../shared/group-info/records.ts';
+import type { Attribution } from '../../../shared/group-info/views.ts';
+import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
+import { sizeOf } from '../../../shared/mailbox/plan.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Decisions } from '../../../shared/record/decisions.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { filingIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
+import { LIST, PICK } from '../../../shared/record/record.ts';
+import {
+  contentAfterChanges,
+  foldPending,
+  mayMove,
+  type MessageChange,
+} from '../../../shared/view/changes.ts';
+import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../shared/view/fold.ts';
+import { leaverIn } from '../../../shared/view/row.ts';
+import { listAfter, type MemberGoneStep } from '../../../shared/view/seats.ts';
+import type { History } from '../node/history.ts';
+import type { GroupState } from '../node/membership/group-state.ts';
+import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+
+/** Only the newest open lists are tried; the window lists no more either. */
+const LISTS_MAX = 100;
+
+interface HighlightDeps {
+  readonly group: GroupState;
+  readonly history: History;
+  readonly status: Pick<StatusReporter, 'current'>;
+}
+
+interface HighlightScope {
+  readonly commit: Seq;
+  /** The detached and the pending records. */
+  readonly unnumbered: readonly Message[];
+  /** Whether the welcome tells the newcomer of this device. */
+  readonly isIntroduced: (device: PeerKey) => boolean;
+}
+
+/** An authorised change, with the record that makes it. */
+type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
+
+/**
+ * Fills `room` with the description, then the pins, then the open lists, the latest first. A message comes with all that its
+ * current state needs, or not at all. The result is not in log order.
+ */
+export async function highlightRecords(
+  deps: HighlightDeps,
+  scope: HighlightScope,
+  room: number,
+): Promise<readonly Message[]> {
+  const { description, infoRestricted, pins = [] } = deps.status.current();
+  const index = new RecordIndex(deps, scope);
+  await index.load();
+  const kept = new Map<MessageId, Message>();
+  let free = room;
+  const keep = (records: readonly Message[]): void => {
+    const added = records.filter(({ id }) => !kept.has(id));
+    const bytes = bytesOf(added);
+    if (bytes > free || !added.every(({ author }) => scope.isIntroduced(author))) return;
+    free -= bytes;
+    for (const record of added) kept.set(record.id, record);
+  };
+  if (description !== undefined)
+    keep(
+      index.lastInfo(
+        (one) => one.verb === 'describe' && one.text === description.text,
+        description,
+      ),
+    );
+  // Without the restriction, the newcomer would be offered changes that the group ignores.
+  if (infoRestricted === true) keep(index.lastInfo((one) => one.verb === 'restrict' && one.isOn));
+  for (const pin of pins) {
+    const message = await index.find(pin.message);
+    const records = message === undefined ? [] : await index.stateOf(message, free);
+    if (records.length === 0) continue;
+    keep([
+      ...records,
+      ...index.lastInfo((one) => one.verb === 'pin' && one.message === pin.message, pin),
+    ]);
+  }
+  for (const list of index.openLists()) keep(await index.stateOf(list, free));
+  return [...kept.values()];
+}
+
+/** Records without a number go last, and compare as equal. */
+export function byLogOrder(a: Message, b: Message): number {
+  const seqOf = (one: Message): number => (isEntry(one) ? one.seq : Number.MAX_SAFE_INTEGER);
+  return seqOf(a) - seqOf(b);
+}
+
+export function bytesOf(records: readonly Message[]): number {
+  return records.reduce((sum, record) => sum + sizeOf(record), 0);
+}
+
+function isEntry(record: Message): record is Entry {
+  return 'seq' in record;
+}
+
+/** The group info records, the lists and the changes of messages. Signatures are checked on demand. */
+class RecordIndex {
+  readonly #deps: HighlightDeps;
+  readonly #scope: HighlightScope;
+  readonly #decided: Decisions;
+  readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
+  readonly #lists: Message[] = [];
+  readonly #leavers: Step[] = [];
+  readonly #byTarget = new Map<MessageId, Message[]>();
+
+  constructor(deps: HighlightDeps, scope: HighlightScope) {
+    this.#deps = deps;
+    this.#scope = scope;
+    this.#decided = deps.group.roster?.decisionsFrom(1) ?? NOTHING_DECIDED;
+  }
+
+  async load(): Promise<void> {
+    const [{ group, history }, { commit, unnumbered }] = [this.#deps, this.#scope];
+    for (const only of ['control-records', 'lists-and-changes'] as const) {
+      for await (const entries of history.all(only, commit))
+        for (const entry of entries) this.#add(entry);
+    }
+    const context = { self: group.self, now: Infinity, personOf: group.personOf };
+    for (const record of orderBacklog(unnumbered, context)) this.#add(record);
+  }
+
+  #add(record: Message): void {
+    const said = payloadOf(record.body);
+    if (record.body[0] === LIST) this.#lists.push(record);
+    else if (said.kind === 'group-info') this.#info.push({ change: said.change, record });
+    else if (said.kind === 'departure' || said.kind === 'removal')
+      this.#leavers.push(...this.#stepsIn(record));
+    else if ('message' in said) {
+      const records = this.#byTarget.get(said.message) ?? [];
+      records.push(record);
+      this.#byTarget.set(said.message, records);
+    }
+  }
+
+  async find(message: MessageId): Promise<Message | undefined> {
+    const { commit, unnumbered } = this.#scope;
+    const [entry] = await this.#deps.history.read({ only: { message }, from: 1, to: commit });
+    return entry ?? unnumbered.find(({ id }) => id === message);
+  }
+
+  /** The record behind a part of the status; empty if it is newer than the scope. */
+  lastInfo(matches: (change: InfoChange) => boolean, made?: Attribution): readonly Message[] {
+    const { isSigned, personOf } = this.#deps.group;
+    const isMade = ({ author, sentAt }: Message): boolean =>
+      made === undefined || (made.at === sentAt && made.by === personOf(author));
+    const found = this.#info.findLast(
+      ({ change, record }) => matches(change) && isMade(record) && isSigned(record),
+    );
+    return found === undefined ? [] : [found.record];
+  }
+
+  /** The newest first. */
+  openLists(): readonly Message[] {
+    const open: Message[] = [];
+    for (const list of this.#lists.toReversed()) {
+      const steps = this.#stepsOf(list, ({ body }) => body[0] !== PICK);
+      if (this.#contentOf(list, steps)?.list?.isClosed === false) open.push(list);
+      if (open.length === LISTS_MAX) break;
+    }
+    return open;
+  }
+
+  /** The records that show a message as it is now. Empty if it is deleted, hidden or too large, or if the newcomer would refuse one. */
+  async stateOf(message: Message, room: number): Promise<readonly Message[]> {
+    const { group, history } = this.#deps;
+    // Signature checks take most of the time, so the size is estimated without them.
+    if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
+    const records = this.#recordsOf(message, history.isSigned);
+    if (records.length === 0) return [];
+    const counts = (one: Message): boolean =>
+      group.roster?.isMember(one.author) === true && history.hasEffect(one);
+    if (!records.every((one) => one.body[0] === PICK || counts(one))) return [];
+    const before = message.after === null ? undefined : await this.find(message.after);
+    return before !== undefined && filingIn(before.body) !== null ? [before, ...records] : records;
+  }
+
+  #recordsOf(message: Message, isSigned: IsSigned): readonly Message[] {
+    const owner = this.#deps.group.personOf(message.author);
+    const steps = [
+      ...this.#stepsOf(message, (one) => !this.#isDeleted(one), isSigned),
+      ...this.#leavers,
+    ].sort((a, b) => byLogOrder(a.record, b.record));
+    const content = this.#contentOf(message, steps);
+    if (content === null) return [];
+    const needed = [
+      steps.findLast(({ author, kind }) => kind === 'edit' && author === owner),
+      steps.findLast((step) => step.kind === 'move' && mayMove(step, owner)),
+      ...(content.list === undefined ? [] : stepsBehind(content.list, owner, steps)),
+    ];
+    return [message, ...needed.flatMap((step) => step?.record ?? [])];
+  }
+
+  #contentOf({ author, body }: Message, steps: readonly Step[]): { readonly list?: List } | null {
+    const said = payloadOf(body);
+    if (said.kind !== 'text') return null;
+    const content = contentAfterChanges(said, this.#deps.group.personOf(author), steps);
+    return content.kind === 'text' ? content : null;
+  }
+
+  #isDeleted(record: Message): boolean {
+    const owner = this.#deps.group.personOf(record.author);
+    return this.#stepsOf(record, () => true).some(
+      ({ author, kind }) => kind === 'deletion' && author === owner,
+    );
+  }
+
+  #stepsOf(
+    { id }: Message,
+    isWanted: (record: Message) => boolean,
+    isSigned?: IsSigned,
+  ): readonly Step[] {
+    return (this.#byTarget.get(id) ?? [])
+      .filter(isWanted)
+      .flatMap((one) => this.#stepsIn(one, isSigned));
+  }
+
+  /** Folds one record as the view does. */
+  #stepsIn(record: Message, isSigned: IsSigned = this.#deps.history.isSigned): readonly Step[] {
+    const { history } = this.#deps;
+    if (!isEntry(record)) {
+      const { changes } = foldPending([history.describe(record, null)]);
+      return [...changes.values()].flat().map((change) => ({ ...change, record }));
+    }
+    const { changes } = foldEntries(viewAfter(record.seq - 1), [record], isSigned, this.#decided);
+    return changes.flatMap((change): readonly Step[] => {
+      if (change.kind !== 'added') return [{ ...change, record }];
+      const author = leaverIn(change.row);
+      return author === null ? [] : [{ kind: 'gone', author, record }];
+    });
+  }
+}
+
+/** The steps that suffice for a list's result: its added options, the picks that still stand, and its closing. */
+function stepsBehind(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
+  const options = result.options.map((option) => ({ ...option, by: [] }));
+  const blank: List = { ...result, options, isClosed: false };
+  const shaping: Step[] = [];
+  const picks = new Map<PersonKey, readonly Extract<Step, { kind: 'pick' }>[]>();
+  for (const step of steps) {
+    const { author } = step;
+    if (step.kind === 'gone') picks.delete(author);
+    else if (step.kind === 'option' && author === owner) shaping.push(step);
+    else if (step.kind === 'closing' && listAfter(blank, owner, [step]).isClosed) {
+      shaping.push(step);
+      break;
+    } else if (step.kind === 'pick') {
+      // Of repeated picks the first is kept, since it holds the person's place in line.
+      const own = [...(picks.get(author) ?? []), step];
+      const taken = listAfter(blank, owner, own).options.filter(({ by }) => by.length > 0);
+      picks.set(
+        author,
+        taken.flatMap(({ number }) => own.find(({ option }) => option === number) ?? []),
+      );
+    }
+  }
+  return [...shaping, ...[...picks.values()].flat()];
+}
