@@ -1,4 +1,4 @@
-/** No test, benchmark or trial can use the default relays or STUN servers. */
+/** No test, benchmark or trial can use the default relays, file servers or STUN servers. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -48,5 +48,8 @@ test('every test, benchmark and script that starts Electron isolates it, except 
     '*.mjs',
   ]);
   expect(stunImporters).toEqual(['main/cli.ts', 'main/index.ts', 'scripts/site.mjs']);
+  expect(filesWith(String.raw`/default-file-servers\.ts'`, ['*.ts', '*.tsx', '*.mjs'])).toEqual(
+    importers,
+  );
   expect(importers).toEqual(['main/index.ts', 'scripts/site.mjs']);
 });

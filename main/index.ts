@@ -20,6 +20,7 @@ import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
 import { DESKTOP_CAPABILITIES } from '../shared/ipc/capabilities.ts';
 import type { PeerStatus } from '../shared/model.ts';
+import { DEFAULT_FILE_SERVERS } from '../shared/mailbox/default-file-servers.ts';
 import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
 import { stunServersOf } from '../shared/webrtc/stun-servers.ts';
@@ -68,7 +69,7 @@ import { Updates } from './app/updates/updates.ts';
 import { setMenu } from './app/window/menu.ts';
 import { checkSpelling } from './app/window/spell-check.ts';
 import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
-import { relaySourceOf } from './app/relay-source.ts';
+import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
 import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { RelaySupply } from './peer/groups/mailbox/relay-supply.ts';
@@ -351,6 +352,10 @@ function openGroups(
     store,
     discovery,
     version: app.getVersion(),
+    capabilities: {
+      ...DESKTOP_CAPABILITIES,
+      hasFileServers: relaySupply?.fileServers.hasCandidates === true,
+    },
     prefill: prefillFrom(line),
     update: () => updates.found,
     region: systemRegion(),
@@ -390,9 +395,8 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
 function relaySupplyFor(line: AppCommandLine, folder: string): RelaySupply | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
-  const allowed = source.kind === 'own' ? source.relays : [];
-  const candidates = source.kind === 'own' ? source.relays : DEFAULT_RELAYS;
-  return new RelaySupply({ allowed, candidates, folder, log });
+  const fileServers = serversOf(fileServerSourceOf(line, process.env), DEFAULT_FILE_SERVERS);
+  return new RelaySupply({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, log });
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */

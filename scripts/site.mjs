@@ -2,8 +2,8 @@
  * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the site's
  * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
  * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN replaces the STUN servers, and
- * LOCKSTEP_MAILBOX the relays for groups that start in a browser. It also builds dist/forwarder; LOCKSTEP_FORWARDER is the URL at
- * which that is published. Without it, only computers ring phones.
+ * LOCKSTEP_MAILBOX and LOCKSTEP_FILE_SERVERS the servers for groups that start in a browser. It also builds dist/forwarder;
+ * LOCKSTEP_FORWARDER is the URL at which that is published. Without it, only computers ring phones.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
@@ -25,13 +25,19 @@ runScript(async () => {
   const { stunServersOf } = await import('../shared/webrtc/stun-servers.ts');
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const { DEFAULT_RELAYS } = await import('../shared/mailbox/default-relays.ts');
-  const { isRelayUrl } = await import('../shared/record/mailbox.ts');
-  const named = (process.env['LOCKSTEP_MAILBOX'] || undefined)?.split(',').map((url) => url.trim());
-  // As in the app, a value that is no list of relays means none.
-  const relays = named?.every(isRelayUrl) === false ? [] : (named ?? DEFAULT_RELAYS);
+  const { DEFAULT_FILE_SERVERS } = await import('../shared/mailbox/default-file-servers.ts');
+  const { fileServerSourceOf, relaySourceOf, serversOf } =
+    await import('../main/app/relay-source.ts');
+  const relays = serversOf(relaySourceOf({}, process.env), DEFAULT_RELAYS).candidates;
+  const fileServers = serversOf(
+    fileServerSourceOf({}, process.env),
+    DEFAULT_FILE_SERVERS,
+  ).candidates;
   const folder = join(root, 'dist', 'site');
   const addresses = { site: siteAddress(), releases: process.env['LOCKSTEP_RELEASES'] || null };
-  await step('Building', () => buildSite(folder, { ...addresses, forwarder, relays }, stunServers));
+  await step('Building', () =>
+    buildSite(folder, { ...addresses, fileServers, forwarder, relays }, stunServers),
+  );
   await buildForwarder(join(root, 'dist', 'forwarder'));
   say(`A web server can have this folder as it is:\n${folder}`);
   say(`This publishes the push forwarder as a Cloudflare Worker:\n${DEPLOY_COMMAND}`);

@@ -7,6 +7,7 @@ const nothing = {
   host: null,
   bootstrap: [],
   mailbox: [],
+  fileServers: [],
   noMailbox: false,
   leadAfterMs: null,
   tile: null,

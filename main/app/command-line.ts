@@ -6,6 +6,7 @@
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
+import { isFileServerUrl, normaliseFileServerUrl } from '../../shared/record/file-servers.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
 import { parseTile, type Tile } from './window/tile.ts';
 
@@ -22,6 +23,8 @@ export interface AppCommandLine {
   readonly bootstrap: readonly string[];
   /** URLs of mailbox relays that replace the default list. A malformed one is kept, and reported in `problems`. */
   readonly mailbox: readonly string[];
+  /** The same for file servers. */
+  readonly fileServers: readonly string[];
   /** Stay out of every group's mailbox. */
   readonly noMailbox: boolean;
   /**
@@ -55,6 +58,7 @@ const OPTIONS = {
   seed: { type: 'string', multiple: true },
   bootstrap: { type: 'string', multiple: true },
   mailbox: { type: 'string', multiple: true },
+  'file-server': { type: 'string', multiple: true },
   'no-mailbox': { type: 'boolean' },
   'lead-after-ms': { type: 'string' },
   invite: { type: 'string' },
@@ -104,9 +108,13 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
   };
   const list = (key: string): readonly string[] =>
     [values[key] ?? []].flat().filter((value) => typeof value === 'string');
-  const mailbox = [values['mailbox'] ?? []].flat().map((url) => (url === true ? '' : String(url)));
+  const urls = (key: string): readonly string[] =>
+    [values[key] ?? []].flat().map((url) => (url === true ? '' : String(url)));
+  const [mailbox, fileServers] = [urls('mailbox'), urls('file-server').map(normaliseFileServerUrl)];
   for (const url of mailbox.filter((each) => !isRelayUrl(each)))
     problems.push(`--mailbox takes a URL like wss://relay.example, not “${url}”.`);
+  for (const url of fileServers.filter((each) => !isFileServerUrl(each)))
+    problems.push(`--file-server takes a URL like https://files.example, not “${url}”.`);
   return {
     data: text('data'),
     id: number('id', 1, PEER_ID_MAX),
@@ -116,6 +124,7 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
     seeds: list('seed'),
     bootstrap: list('bootstrap'),
     mailbox,
+    fileServers,
     noMailbox: values['no-mailbox'] === true,
     leadAfterMs: number('lead-after-ms', 1, 9_999_999_999),
     invite: text('invite'),

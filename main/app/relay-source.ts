@@ -1,25 +1,58 @@
-/** Decides which mailbox relays this process may offer to its groups, from the command line and the environment. Pure. */
+/** Decides which relays and file servers an app or a site may offer to its groups, from the command line and the environment. Pure. */
+import { isFileServerUrl, normaliseFileServerUrl } from '../../shared/record/file-servers.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
-import type { AppCommandLine } from './command-line.ts';
 
-export type RelaySource =
-  /** The app stays out of every group's mailbox. */
+export type ServerSource =
+  /** Without relays, the app stays out of every group's mailbox. */
   | { readonly kind: 'none' }
   | { readonly kind: 'defaults' }
   /** These replace the default list, and may be contacted wherever they are. */
-  | { readonly kind: 'own'; readonly relays: readonly string[] };
+  | { readonly kind: 'own'; readonly urls: readonly string[] };
 
-/**
- * The command line overrides `LOCKSTEP_MAILBOX`, which is `off` or URLs separated by commas. A malformed value keeps
- * the app out: it must never fall back to the public relays.
- */
+/** A site's build has none of these options. */
+interface ServerOptions {
+  readonly mailbox?: readonly string[];
+  readonly fileServers?: readonly string[];
+  readonly noMailbox?: boolean;
+}
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The command line overrides `LOCKSTEP_MAILBOX`, which is `off` or URLs separated by commas. */
 export function relaySourceOf(
-  { mailbox, noMailbox }: Pick<AppCommandLine, 'mailbox' | 'noMailbox'>,
-  env: Readonly<Record<string, string | undefined>>,
-): RelaySource {
-  if (noMailbox) return { kind: 'none' };
-  const fromEnv = (env['LOCKSTEP_MAILBOX'] || undefined)?.split(',') ?? [];
-  const relays = mailbox.length > 0 ? mailbox : fromEnv.map((url) => url.trim());
-  if (relays.length === 0) return { kind: 'defaults' };
-  return relays.every(isRelayUrl) ? { kind: 'own', relays } : { kind: 'none' };
+  { mailbox = [], noMailbox }: ServerOptions,
+  env: Environment,
+): ServerSource {
+  if (noMailbox === true) return { kind: 'none' };
+  return sourceOf(namedIn(mailbox, env['LOCKSTEP_MAILBOX']), isRelayUrl);
+}
+
+/** The same with `LOCKSTEP_FILE_SERVERS`. The default servers apply only together with the default relays. */
+export function fileServerSourceOf(line: ServerOptions, env: Environment): ServerSource {
+  const relays = relaySourceOf(line, env);
+  const urls = namedIn(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
+  if (relays.kind === 'none' || (relays.kind === 'own' && urls.length === 0))
+    return { kind: 'none' };
+  return sourceOf(urls.map(normaliseFileServerUrl), isFileServerUrl);
+}
+
+/** The servers to pick from, and those that need not be public. */
+export function serversOf(
+  source: ServerSource,
+  defaults: readonly string[],
+): Record<'allowed' | 'candidates', readonly string[]> {
+  const allowed = source.kind === 'own' ? source.urls : [];
+  return { allowed, candidates: source.kind === 'defaults' ? defaults : allowed };
+}
+
+function namedIn(option: readonly string[], variable = ''): readonly string[] {
+  return option.length > 0 || variable === ''
+    ? option
+    : variable.split(',').map((url) => url.trim());
+}
+
+/** A malformed value means none: it must never fall back to the public servers. */
+function sourceOf(urls: readonly string[], isUrl: (url: string) => boolean): ServerSource {
+  if (urls.length === 0) return { kind: 'defaults' };
+  return urls.every(isUrl) ? { kind: 'own', urls } : { kind: 'none' };
 }

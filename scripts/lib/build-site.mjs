@@ -14,7 +14,7 @@ const BROWSER_PEER_PAGE = 'app';
 
 const source = join(root, 'web', 'site');
 
-/** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[], readonly forwarder?: string | null }} Addresses */
+/** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[], readonly fileServers?: readonly string[], readonly forwarder?: string | null }} Addresses */
 
 /**
  * @param {string} folder the output folder; its contents are replaced
@@ -23,7 +23,7 @@ const source = join(root, 'web', 'site');
  */
 export async function buildSite(
   folder,
-  { forwarder = null, relays = [], releases, site },
+  { fileServers = [], forwarder = null, relays = [], releases, site },
   stunServers = null,
 ) {
   const { script, style } = await buildBrowserPart();
@@ -51,6 +51,7 @@ export async function buildSite(
   const app = join(folder, BROWSER_PEER_PAGE);
   if (stunServers !== null) addSetting(app, 'stun-servers', stunServers.join() || 'none');
   if (relays.length > 0) addSetting(app, 'relays', relays.join());
+  if (fileServers.length > 0) addSetting(app, 'file-servers', fileServers.join());
   if (forwarder !== null) addForwarder(app, forwarder);
   writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));

@@ -27,6 +27,7 @@ import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
 import { entry } from './de/onboarding.ts';
+import { fileServerErrors } from './de/file-server-errors.ts';
 import { mailbox } from './de/mailbox.ts';
 import { overview } from './de/overview.ts';
 import { status } from './de/status.ts';
@@ -55,6 +56,7 @@ export const german = {
   ...recovery,
   ...formatting,
   ...groupInfo,
+  ...fileServerErrors,
   ...mailbox,
   ...overview,
   ...together,

@@ -17,6 +17,7 @@ import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
 import { entry } from './en/onboarding.ts';
+import { fileServerErrors } from './en/file-server-errors.ts';
 import { mailbox } from './en/mailbox.ts';
 import { overview } from './en/overview.ts';
 import { status } from './en/status.ts';
@@ -44,6 +45,7 @@ export const english = {
   ...recovery,
   ...formatting,
   ...groupInfo,
+  ...fileServerErrors,
   ...mailbox,
   ...overview,
   ...together,

@@ -32,6 +32,8 @@ export interface Capabilities {
   readonly notifies: boolean;
   /** Voice messages. Browsers give no microphone to a page on plain http. */
   readonly records: boolean;
+  /** It has candidates for `chooseFileServers`. */
+  readonly hasFileServers: boolean;
 }
 
 export const DESKTOP_CAPABILITIES: Capabilities = {
@@ -48,6 +50,7 @@ export const DESKTOP_CAPABILITIES: Capabilities = {
   setsSpellingAndZoom: true,
   notifies: true,
   records: true,
+  hasFileServers: false,
 };
 
 /** A browser on https, with its own file system. */
@@ -65,4 +68,5 @@ export const BROWSER_CAPABILITIES: Capabilities = {
   setsSpellingAndZoom: false,
   notifies: false,
   records: true,
+  hasFileServers: false,
 };

@@ -230,8 +230,12 @@ export const MAILBOX_REQUESTS = {
    * typed them, all of which must pass; null for the app's candidates. Admins only. Takes several seconds.
    */
   chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
-  /** Switches the mailbox off for all members. Admins only. */
+  /** Switches the mailbox off for all members, and withdraws its file servers. Admins only. */
   switchMailboxOff: inGroup({}, outcome<null>),
+  /** Like `chooseRelays`, while the mailbox is on. Switching it on with the app's relays does this too, in the background. */
+  chooseFileServers: inGroup({ own: v.nullable(line) }, outcome<null>),
+  /** Records that the group uses no file servers, which also declines their offer. Admins only. */
+  switchFileServersOff: inGroup({}, outcome<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
   stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
   dismissMailboxOffer: inGroup({}, done),

@@ -36,6 +36,11 @@ export function isFileServerUrl(url: string): boolean {
   return url.length <= URL_BYTES_MAX && SERVER_URL.test(url);
 }
 
+/** An origin is often written with a trailing slash, which the record does not allow. */
+export function normaliseFileServerUrl(text: string): string {
+  return text.trim().replace(/\/$/, '');
+}
+
 export function hostOfFileServer(url: string): string {
   return SERVER_URL.exec(url)?.[1] ?? '';
 }

@@ -28,6 +28,8 @@ export interface PageFacts {
   readonly hasWebRtc: boolean;
   /** The relays that a group may pick for its mailbox: a setting of the site's build. None if a member serves the page. */
   readonly relays: readonly string[];
+  /** The same for file servers. */
+  readonly fileServers: readonly string[];
   /** The URL of the push forwarder: a setting of the site's build. Without one, only computers ring phones. */
   readonly forwarder: string | null;
   /** The site that this page is part of, for invite links; null if a member serves it. */

@@ -1,15 +1,16 @@
-/** Picks a group's relays. Which public relays keep a stranger's events changes from month to month, so each is probed. */
+/** Picks a group's relays or file servers. Which public ones keep a stranger's data changes from month to month, so each is probed. */
 import type { Relays } from '../network/nostr-relays.ts';
 
 const RELAYS_KEPT = 5;
 
 /**
- * The first five candidates that pass a probe, in their order; fewer if there aren't five. Later candidates are contacted only
+ * The first `count` candidates that pass a probe, in their order; fewer if there aren't enough. Later candidates are contacted only
  * in place of ones that fail. To replace relays that have stopped working, list the group's own first.
  */
 export async function chooseWorkingRelays(
   relays: Pick<Relays, 'probe'>,
   candidates: readonly string[],
+  count: number = RELAYS_KEPT,
 ): Promise<string[]> {
   const unique = [...new Set(candidates)];
   const untried = [...unique];
@@ -18,6 +19,6 @@ export async function chooseWorkingRelays(
     if (url === undefined) return null;
     return (await relays.probe(url)).result === 'keeps' ? url : findOne();
   };
-  const working = await Promise.all(Array.from({ length: RELAYS_KEPT }, findOne));
+  const working = await Promise.all(Array.from({ length: count }, findOne));
   return unique.filter((url) => working.includes(url));
 }

@@ -85,15 +85,16 @@ function startWorker(
   const records = 'mediaDevices' in navigator && 'MediaRecorder' in window;
   const site =
     /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null;
-  const relays =
-    document.querySelector<HTMLMetaElement>('meta[name=relays]')?.content.split(',') ?? [];
+  const urlsIn = (setting: string): readonly string[] =>
+    document.querySelector<HTMLMetaElement>(`meta[name=${setting}]`)?.content.split(',') ?? [];
   client.tell({
     kind: 'start',
     facts: {
       ...arrival,
       language,
       records,
-      relays,
+      relays: urlsIn('relays'),
+      fileServers: urlsIn('file-servers'),
       forwarder: FORWARDER,
       notifies: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,

@@ -35,6 +35,7 @@ import { KeptDirectory } from './kept-directory.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { keepingMembership } from './membership-store.ts';
+import { isMetered } from './metered.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
@@ -97,11 +98,12 @@ export class BrowserHost {
       store,
       ask: (group, entries) => post({ kind: 'long-history', group, entries }),
     });
-    // A page that is served from this device, as by `npm run web`, may also use relays on it.
+    // A page that is served from this device, as by `npm run web`, may also use relays and file servers on it.
     const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
     this.#mailbox = new RelaySupply({
       allowed,
       candidates: facts.relays,
+      fileServers: { allowed, candidates: facts.fileServers, isMetered },
       folder: store.folder,
       log: this.#log,
     });
@@ -128,6 +130,7 @@ export class BrowserHost {
         // Others reach a founder only through the mailbox, and at first it has the only copy of the log.
         startsGroups: facts.relays.length > 0 && storage.retention === 'everything',
         notifies: facts.notifies,
+        hasFileServers: this.#mailbox.fileServers.hasCandidates,
       },
       // The page offers updates itself.
       update: () => null,

@@ -59,6 +59,10 @@ async function begin(
     const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
     const chosen = await peer.mailbox.chooseRelays({ relays: urls });
     if (!chosen.ok) return chosen;
+    const servers = mailbox.fileServers;
+    const copied =
+      servers === undefined ? ok(null) : await peer.mailbox.chooseFileServers({ servers });
+    if (!copied.ok) return copied;
   }
   return peer.direct.begin({ group: bytesOfHex(via.id), person, name: nameOf(person, via.status) });
 }

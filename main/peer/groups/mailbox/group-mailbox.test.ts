@@ -8,6 +8,7 @@ import { RelaySupply } from './relay-supply.ts';
 
 const DAY_MS = 86_400_000;
 const url = (name: string): string => `wss://${name}.example`;
+const server = (name: string): string => `https://${name}.example`;
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -19,7 +20,16 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     candidates: 'abcdefg'.split('').map(url),
     allowed: [],
     log: SILENT,
+    fileServers: { allowed: [], candidates: 'pqrst'.split('').map(server) },
   });
+  // File servers are slow: they answer only when the timers run.
+  supply.fileServers.probe = async (one) => {
+    probed.push(one);
+    await new Promise((resolve) => setTimeout(resolve, 5_000));
+    return { url: one, result: failing.split('').map(server).includes(one) ? 'refusing' : 'keeps' };
+  };
+  const chosenServers: string[][] = [];
+  const chooseFileServers = async ({ servers }) => ok(String(chosenServers.push(servers)));
   supply.probe = async (relay) => {
     probed.push(relay);
     return {
@@ -36,7 +46,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({
       status: () => status,
-      whenRunning: async () => ({ mailbox: { chooseRelays } }),
+      whenRunning: async () => ({ mailbox: { chooseFileServers, chooseRelays } }),
     }),
   });
   /** Reports the relays' states, and waits for what the app does about them. */
@@ -45,17 +55,64 @@ function setUp({ failing = '', isAdmin = true } = {}) {
       url: url(name),
       ...(typeof is === 'string' ? { state: is } : is),
     }));
-    status = { ...status, mailbox: { state, relays, unreachable: [], unposted: 0 } };
+    const fileServers = chosenServers.at(-1);
+    status = { ...status, mailbox: { state, fileServers, relays, unreachable: [], unposted: 0 } };
     mailbox.onStatus(status);
     await vi.runAllTimersAsync();
   };
-  return { mailbox, probed, chosen, report };
+  return { mailbox, probed, chosen, chosenServers, report };
 }
 
 test('switching on keeps five relays that pass', async () => {
   const { chosen, mailbox } = setUp({ failing: 'b' });
   expect(await mailbox.chooseRelays({ own: null })).toEqual(ok(null));
   expect(chosen).toEqual([['a', 'c', 'd', 'e', 'f'].map(url)]);
+});
+
+test('switching on picks three file servers without waiting for them, and switching off withdraws them', async () => {
+  const { chosenServers, mailbox, report } = setUp({ failing: 'q' });
+  await mailbox.chooseRelays({ own: null });
+  await vi.runAllTimersAsync();
+  await report({ a: 'ok' });
+  await mailbox.switchMailboxOff();
+  expect(chosenServers).toEqual([['p', 'r', 's'].map(server), []]);
+});
+
+test.each(['switchMailboxOff', 'switchFileServersOff'])(
+  '%s discards a running search for file servers',
+  async (request) => {
+    const { chosenServers, mailbox } = setUp();
+    await mailbox.chooseRelays({ own: null });
+    await mailbox[request]();
+    await vi.runAllTimersAsync();
+    expect(chosenServers.flat()).toEqual([]);
+  },
+);
+
+test('neither own relays nor a later change of relays probes a file server', async () => {
+  const { mailbox, probed, report } = setUp();
+  await mailbox.chooseRelays({ own: 'x.example' });
+  await report({ x: 'ok' });
+  await mailbox.chooseRelays({ own: null });
+  expect(probed).toEqual('xabcde'.split('').map(url));
+});
+
+test('a refused choice of file servers names its cause', async () => {
+  const { chosenServers, mailbox, report } = setUp({ failing: 'pqrst' });
+  const choose = async (own: string | null) => {
+    const [answer] = await Promise.all([
+      mailbox.chooseFileServers({ own }),
+      vi.runAllTimersAsync(),
+    ]);
+    return answer.error?.message;
+  };
+  expect(await choose(null)).toBe(t.fileServerErrors.needsMailbox);
+  await report({ a: 'ok' });
+  expect(await choose(null)).toBe(t.fileServerErrors.nonePasses);
+  expect(await choose('x.example/a')).toBe(t.fileServerErrors.malformed('x.example/a'));
+  expect(await choose('x.example p.example')).toBe(t.fileServerErrors.probe.refusing('p.example'));
+  await choose('X.example/');
+  expect(chosenServers).toEqual([[server('x')]]);
 });
 
 test('if no relay passes, the group stays as it is', async () => {
@@ -70,6 +127,7 @@ test('neither a member who is no admin nor an app that stays out probes anything
   await out.report({}, 'opted-out');
   for (const { mailbox, probed } of [member, out]) {
     expect((await mailbox.chooseRelays({ own: null })).ok).toBe(false);
+    expect((await mailbox.chooseFileServers({ own: null })).ok).toBe(false);
     expect(probed).toEqual([]);
   }
 });

@@ -2,25 +2,27 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Answer, GroupArgs, MailboxAnswers } from '../../../../shared/ipc/requests.ts';
-import { describeProbe } from '../../../../shared/mailbox/relay-text.ts';
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
-import { isRelayUrl, RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { localised, notReady } from '../error-text.ts';
+import { checkOwn, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */
 const REPLACEMENT_INTERVAL_MS = 86_400_000;
 
+type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
+
 export interface GroupMailboxOptions {
   /** Null if this app stays out of every mailbox. */
-  readonly supply: Pick<RelaySupply, 'findWorking' | 'isCandidate' | 'probe'> | null;
+  readonly supply: Supply | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
   readonly log: Logger;
   /** The group's peer, also while it is joining. */
@@ -32,6 +34,8 @@ export interface GroupMailboxOptions {
 export class GroupMailbox implements MailboxAnswers {
   readonly #ref: GroupRef;
   readonly #options: GroupMailboxOptions;
+  /** The search for file servers that began with switching on. A later decision of the user discards it. */
+  #search: Promise<readonly string[]> | null = null;
 
   constructor(ref: GroupRef, options: GroupMailboxOptions) {
     this.#ref = ref;
@@ -39,21 +43,48 @@ export class GroupMailbox implements MailboxAnswers {
   }
 
   async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
-    const { peer, supply } = this.#options;
-    const status = peer()?.status();
-    if (status === undefined) return notReady(t.errors.notOpen);
-    // Checked here as well as by the peer, because probing already contacts relays.
-    if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
-    if (supply === null) return notReady(t.mailbox.unavailable);
-    if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
-    const relays = own === null ? ok(await supply.findWorking([])) : await checkOwn(own, supply);
+    const permitted = this.#supplyForAdmin();
+    if (!permitted.ok) return permitted;
+    const supply = permitted.value;
+    // The consent to the app's relays covers its file servers only in the step that switches the mailbox on.
+    const search =
+      own === null && this.#status === undefined ? supply.fileServers.findWorking() : null;
+    if (search !== null || own !== null) this.#search = search;
+    const relays =
+      own === null ? ok(await supply.findWorking([])) : await checkOwn(own, RELAY_RULES, supply);
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
-    return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
+    const chosen = await this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
+    if (chosen.ok && search !== null) void this.#adopt(search);
+    return chosen;
   }
 
-  switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+  async switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+    this.#search = null;
+    const withdrawn = this.#usesFileServers ? await this.switchFileServersOff() : ok(null);
+    if (!withdrawn.ok) return withdrawn;
     return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: [] }));
+  }
+
+  async chooseFileServers({
+    own,
+  }: GroupArgs<'chooseFileServers'>): Promise<Answer<'chooseFileServers'>> {
+    const permitted = this.#supplyForAdmin();
+    if (!permitted.ok) return permitted;
+    const supply = permitted.value.fileServers;
+    if (this.#status === undefined) return notReady(t.fileServerErrors.needsMailbox);
+    if (own === null && !supply.hasCandidates) return notReady(t.fileServerErrors.noCandidates);
+    const servers =
+      own === null
+        ? ok(await supply.findWorking())
+        : await checkOwn(own, FILE_SERVER_RULES, supply);
+    if (!servers.ok) return notReady(servers.error);
+    if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
+    return this.#setFileServers(servers.value);
+  }
+
+  switchFileServersOff(): Promise<Answer<'switchFileServersOff'>> {
+    return this.#setFileServers([]);
   }
 
   stayOutOfMailbox({ isOut }: GroupArgs<'stayOutOfMailbox'>): Promise<Answer<'stayOutOfMailbox'>> {
@@ -120,6 +151,37 @@ export class GroupMailbox implements MailboxAnswers {
     log.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
+  get #status(): PeerStatus['mailbox'] {
+    return this.#options.peer()?.status().mailbox;
+  }
+
+  get #usesFileServers(): boolean {
+    return (this.#status?.fileServers ?? []).length > 0;
+  }
+
+  /** Checks the user's right before the peer does, because probing already contacts servers. */
+  #supplyForAdmin(): Result<Supply, PeerError> {
+    const { peer, supply } = this.#options;
+    const status = peer()?.status();
+    if (status === undefined) return notReady(t.errors.notOpen);
+    if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
+    if (supply === null) return notReady(t.mailbox.unavailable);
+    if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
+    return ok(supply);
+  }
+
+  /** If no server passes, nothing is recorded, so that an undecided group still gets the offer. */
+  async #adopt(search: Promise<readonly string[]>): Promise<void> {
+    const servers = await search;
+    if (this.#search === search && servers.length > 0 && !this.#usesFileServers)
+      await this.#setFileServers(servers);
+  }
+
+  #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {
+    this.#search = null;
+    return this.#run(({ mailbox }) => mailbox.chooseFileServers({ servers }));
+  }
+
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
@@ -128,27 +190,6 @@ export class GroupMailbox implements MailboxAnswers {
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);
   }
-}
-
-/** Parses and probes the addresses that an admin has typed. All must pass; the error names those that don't. */
-async function checkOwn(
-  typed: string,
-  supply: Pick<RelaySupply, 'probe'>,
-): Promise<Result<readonly string[], string>> {
-  const words = typed.split(/[\s,]+/).filter((word) => word !== '');
-  const malformed = words.length === 0 ? '' : words.find((word) => !isRelayUrl(urlOf(word)));
-  if (malformed !== undefined) return err(t.mailbox.own.malformed(malformed));
-  const urls = [...new Set(words.map(urlOf))];
-  if (urls.length > RELAYS_MAX) return err(t.mailbox.own.tooMany(RELAYS_MAX));
-  const probes = await Promise.all(urls.map((url) => supply.probe(url)));
-  const failed = probes.filter(({ result }) => result !== 'keeps');
-  return failed.length === 0 ? ok(urls) : err(failed.map(describeProbe).join(' '));
-}
-
-/** Normalises a relay's URL: default scheme, lower-case origin, no trailing slash. */
-function urlOf(word: string): string {
-  const url = word.includes('://') ? word : `wss://${word}`;
-  return url.replace(/^[^/]*\/\/[^/]*/, (origin) => origin.toLowerCase()).replace(/\/$/, '');
 }
 
 /** A rate limit is temporary, and a wrong clock is this computer's fault. */

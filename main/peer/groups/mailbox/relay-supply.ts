@@ -5,6 +5,7 @@ import type { Logger } from '../../logger.ts';
 import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import type { MailboxOptions } from '../../node/peer-options.ts';
+import { FileServerSupply, type FileServerSupplyOptions } from './file-server-supply.ts';
 
 export interface RelaySupplyOptions {
   /** Best first. */
@@ -14,15 +15,18 @@ export interface RelaySupplyOptions {
   readonly log: Logger;
   /** For what the pool remembers across restarts. */
   readonly folder?: string;
+  readonly fileServers?: FileServerSupplyOptions;
 }
 
 export class RelaySupply implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
+  readonly fileServers: FileServerSupply;
   readonly #candidates: readonly string[];
   #pool: Relays | null = null;
 
-  constructor({ candidates, ...poolOptions }: RelaySupplyOptions) {
+  constructor({ candidates, fileServers, ...poolOptions }: RelaySupplyOptions) {
     this.#candidates = candidates;
+    this.fileServers = new FileServerSupply(fileServers ?? { allowed: [], candidates: [] });
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../mailbox/nostr/pool.ts');
       this.#pool = createRelayPool(poolOptions);
