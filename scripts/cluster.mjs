@@ -4,7 +4,7 @@
  * peer's number, and `2 hello` (or `2: hello`) is typed into peer 2.
  *
  *   --lab        one window that shows them at work, and buttons to break them
- *   --mailbox    starts two local relays; `2 /start` starts a peer again that has ended
+ *   --mailbox    starts two local relays and file servers; `2 /start` starts a peer again that has ended
  *   --peers N    how many (3)
  *   --data DIR   where their folders live; given again, it opens the same group (a temporary one)
  */
@@ -31,16 +31,18 @@ const leaveMs = 5_000;
 const listenMs = 20_000;
 
 /** @typedef {import('node:child_process').ChildProcess} Child */
-/** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[], relays: readonly string[] }} Plan */
+/** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[], relays: readonly string[], fileServers: readonly string[] }} Plan */
 
 runScript(async () => {
   const { count, folder, lab, mailbox } = whatIsAskedFor();
   const windows = hasDisplay();
   await setUp({ electron: windows, meanwhile: buildIfStale });
   if (lab) return openLab(folder);
-  const relays = mailbox ? await startRelays(folder) : [];
-  const plans = await planPeers(count, folder, relays);
+  const relays = mailbox ? await startServers('relay', folder) : [];
+  const fileServers = mailbox ? await startServers('file-server', folder) : [];
+  const plans = await planPeers(count, folder, { fileServers, relays });
   say(`${count} peers, data in ${folder}`);
+  if (mailbox) say(`File servers: ${fileServers.join(', ')}.`);
   if (mailbox) say(`Relays: ${relays.join(', ')}. End a peer; "2 /start" starts peer 2 again.`);
   if (windows) await runWindows(plans);
   else await runInTerminal(plans);
@@ -77,10 +79,10 @@ async function openLab(folder) {
  * addresses.
  * @param {number} count
  * @param {string} folder
- * @param {readonly string[]} relays
+ * @param {Pick<Plan, 'fileServers' | 'relays'>} servers
  * @returns {Promise<readonly Plan[]>}
  */
-async function planPeers(count, folder, relays) {
+async function planPeers(count, folder, { fileServers, relays }) {
   const file = join(folder, 'cluster.json');
   const ports = existsSync(file) ? readPorts(file) : [];
   for (let port = firstPort; ports.length < count; port++) {
@@ -94,20 +96,22 @@ async function planPeers(count, folder, relays) {
     folder: join(folder, `peer-${index + 1}`),
     seeds: index === 0 ? [] : [`1:${host}:${ports[0]}`],
     relays,
+    fileServers,
   }));
 }
 
 /**
- * Starts two relays, because a message counts as left only on two. They keep their events in memory, and end with this
+ * Starts two servers, because a message counts as left only on two. They keep their data in memory, and end with this
  * script. A reused folder keeps their ports, because the group has stored their URLs.
+ * @param {'relay' | 'file-server'} kind
  * @param {string} folder
  * @returns {Promise<readonly string[]>}
  */
-async function startRelays(folder) {
-  const file = join(folder, 'relays.json');
+async function startServers(kind, folder) {
+  const file = join(folder, `${kind}s.json`);
   const script = join(root, 'scripts', 'test-relay.mjs');
   const starting = (existsSync(file) ? readPorts(file) : [0, 0]).map(async (port) => {
-    const child = spawn(projectNode, [script, '--port', String(port)], {
+    const child = spawn(projectNode, [script, '--kind', kind, '--port', String(port)], {
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: !isWindows,
     });
@@ -117,7 +121,7 @@ async function startRelays(folder) {
       child.unref();
       return url;
     }
-    throw new Complaint(`A relay could not listen on ${host}:${port}.`);
+    throw new Complaint(`A ${kind.replace('-', ' ')} could not listen on ${host}:${port}.`);
   });
   const urls = await Promise.all(starting);
   writeFileSync(
@@ -165,6 +169,7 @@ function peerArguments(plan) {
     ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),
     ...plan.seeds.flatMap((seed) => ['--seed', seed]),
     ...plan.relays.flatMap((relay) => ['--mailbox', relay]),
+    ...plan.fileServers.flatMap((server) => ['--file-server', server]),
   ];
 }
 

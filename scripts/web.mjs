@@ -1,4 +1,4 @@
-/** `npm run web` serves the site with the browser peer on this computer, beside two mailbox relays and a push forwarder. */
+/** `npm run web` serves the site with the browser peer on this computer, beside two mailbox relays, two file servers and a push forwarder. */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';
 import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
@@ -11,6 +11,7 @@ import { setUp } from './set-up.mjs';
 const SITE_PORT = 7480;
 const RELAY_PORTS = [7481, 7482];
 const FORWARDER_PORT = 7483;
+const FILE_SERVER_PORTS = [7484, 7485];
 
 runScript(async () => {
   await setUp({});
@@ -19,25 +20,31 @@ runScript(async () => {
   await buildIfStale(['playground', 'web']);
   const { buildSite } = await import('./lib/build-site.mjs');
   const { startTestRelay } = await import('../main/platform/test-relay/test-relay.ts');
+  const { startTestFileServer } = await import('../main/platform/test-relay/test-file-server.ts');
   const { serveForwarder } = await import('../web/forwarder/node-server.ts');
   const folder = join(root, 'dist', 'site');
   const site = `http://localhost:${SITE_PORT}`;
   const urls = RELAY_PORTS.map((port) => `ws://127.0.0.1:${port}`);
+  const fileServers = FILE_SERVER_PORTS.map((port) => `http://127.0.0.1:${port}`);
   const forwarder = `http://127.0.0.1:${FORWARDER_PORT}/`;
   await step('Building', () =>
-    buildSite(folder, { site, releases: null, relays: urls, forwarder }, []),
+    buildSite(folder, { site, releases: null, relays: urls, fileServers, forwarder }, []),
   );
   await Promise.all([
     serveFolder(folder, SITE_PORT),
     serveForwarder(FORWARDER_PORT),
     ...RELAY_PORTS.map((port) => startTestRelay({ port })),
+    ...FILE_SERVER_PORTS.map((port) => startTestFileServer({ port })),
   ]).catch((error) => {
     throw new Complaint(`Is npm run web running already? ${error.message}`);
   });
-  const mailbox = urls.map((url) => `--mailbox ${url}`).join(' ');
+  const mailbox = [
+    ...urls.map((url) => `--mailbox ${url}`),
+    ...fileServers.map((url) => `--file-server ${url}`),
+  ].join(' ');
   say(
     [
-      `The site is at ${site}/, and a browser can start a group at ${site}/app/. Start the app with its relays:`,
+      `The site is at ${site}/, and a browser can start a group at ${site}/app/. Start the app with its servers:`,
       `  LOCKSTEP_SITE=${site} LOCKSTEP_STUN=none npm start -- ${mailbox}`,
       'Start a group, invite somebody who is somewhere else, and open that link in a browser here. Ctrl+C ends it.',
     ].join('\n'),
