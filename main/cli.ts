@@ -85,7 +85,7 @@ async function main(argv: readonly string[]): Promise<number> {
     log,
     services: {
       nearby,
-      mailbox: mailboxOptionsOf(options.relays, log, options.data),
+      mailbox: mailboxOptionsOf(options.relays, options.fileServers, log, options.data),
       // In the lab this is a utility process, which cannot fork Node.
       webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
       pages: pages.value?.attach,

@@ -1,7 +1,8 @@
 /** main/cli/README.md names every field that real peers emit on the JSON interface, and no others. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
 import { home, root, start, startAlone } from './fixtures/headless-contract.ts';
 import { twoRelays } from './fixtures/mailbox.ts';
 import type { PeerProcess } from './peer-process.ts';
@@ -86,7 +87,9 @@ async function writeRecords(peer: PeerProcess): Promise<string> {
 /** Everything that a founder and a second member emit in a session with every kind of query. */
 async function emittedEvents(): Promise<readonly { readonly event: string }[]> {
   const relays = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
-  const ada = startAlone('--verify', '--facts', ...relays);
+  const server = await startTestFileServer();
+  onTestFinished(server.close);
+  const ada = startAlone('--verify', '--facts', '--file-server', server.url, ...relays);
   await ada.event('ready');
   const file = await writeRecords(ada);
   await ada.ask({ cmd: 'save', message: file, to: join(home, 'saved.txt') });

@@ -1,4 +1,4 @@
-/** The headless peer's access to mailbox relays. It has no default list: it uses those of its group and its options. */
+/** The headless peer's access to relays and file servers. It has no default list: it uses those of its group and its options. */
 import { lazy } from '../../shared/lazy.ts';
 import type { Logger } from '../peer/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
@@ -17,6 +17,7 @@ export async function openRelayPool(
 /** `urls` are those of `--mailbox`; null stands for `--no-mailbox`. */
 export function mailboxOptionsOf(
   urls: readonly string[] | null,
+  fileServers: readonly string[],
   log: Logger,
   folder: string,
 ): MailboxOptions | null {
@@ -24,5 +25,6 @@ export function mailboxOptionsOf(
   return {
     relays: lazy(() => openRelayPool(urls, log, folder)),
     ...(urls.length > 0 && { choose: urls }),
+    fileServers: { allowed: fileServers, choose: fileServers },
   };
 }

@@ -6,7 +6,7 @@ describe('parseCommandLine', () => {
   test('parses all options together', () => {
     const argv =
       '--id 7 --host [::1] --port 0 --seed 1:127.0.0.1:6001 --seed [::1]:6002 --data d --name Ada ' +
-      '--group-name Lake --anywhere --mailbox wss://a.example --mailbox ws://[::1]:7 --json --heartbeat-ms 100 --evict-after-ms 9000 --lead-after-ms 5 --log-level info --keep-files 50G --dial 3=127.0.0.1:7003';
+      '--group-name Lake --anywhere --mailbox wss://a.example --mailbox ws://[::1]:7 --file-server https://f.example/ --file-server https://f.example --json --heartbeat-ms 100 --evict-after-ms 9000 --lead-after-ms 5 --log-level info --keep-files 50G --dial 3=127.0.0.1:7003';
     expect(parseCommandLine(argv.split(' '))).toEqual({
       ok: true,
       value: {
@@ -22,6 +22,7 @@ describe('parseCommandLine', () => {
         port: 0,
         seeds: ['1:127.0.0.1:6001', '[::1]:6002'],
         relays: ['wss://a.example', 'ws://[::1]:7'],
+        fileServers: ['https://f.example'],
         invite: null,
         data: 'd',
         name: 'Ada',
@@ -59,6 +60,12 @@ describe('parseCommandLine', () => {
     [
       'at most 8',
       ['--id', '1', ...Array.from({ length: 9 }, (_, n) => `--mailbox=wss://r${n}.example`)],
+    ],
+    ['--file-server', ['--id', '1', '--file-server', 'https://f.example/path']],
+    ['--no-mailbox', ['--id', '1', '--file-server', 'https://f.example', '--no-mailbox']],
+    [
+      'at most 4',
+      ['--id', '1', ...Array.from({ length: 5 }, (_, n) => `--file-server=https://f${n}.example`)],
     ],
     ['--id', ['--id', '']],
     ['--id', ['--id', '1.5']],

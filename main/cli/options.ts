@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
-import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../peer/addresses.ts';
+import { parseServerUrls, SERVER_OPTIONS, type ServerOption } from './server-urls.ts';
 import { nameError } from '../peer/node/peer-options.ts';
 import { type PagesOption, parsePages } from './pages.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
@@ -33,6 +33,7 @@ export interface CommandLine {
   readonly bootstrap?: readonly string[];
   /** The URLs of `--mailbox`; null with `--no-mailbox`. */
   readonly relays: readonly string[] | null;
+  readonly fileServers: readonly string[];
   readonly seeds: readonly string[];
   readonly invite: string | null;
   readonly deviceLink?: string;
@@ -59,8 +60,8 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
                                       FILE ends: .html, .txt or .json
        lockstep backup DIR --data DIR  copies the data folder into a new one, also while it is in use
        lockstep check HOST:PORT       whether a peer answers there, and what stands in the way
-       lockstep check URL …           whether these mailbox relays keep what they are given;
-                                      with --data DIR instead, those of the peer on this folder
+       lockstep check URL …           whether these relays or file servers keep what they are given;
+                                      with --data DIR instead, the relays of the peer on this folder
        lockstep verify FILE           checks a conversation that was exported as JSON
 
   --id N               this peer's number, unique in the group; the highest leads.
@@ -74,7 +75,9 @@ export const USAGE = `Usage: lockstep --id N [options]      (from the sources: n
   --mailbox URL        a relay on which sealed messages wait for members who are away; may be
                        repeated. An admin's peer makes these the group's relays. A relay that
                        is no public wss:// address is used only if it is named here
-  --no-mailbox         contacts no relay, even if the group uses the mailbox
+  --file-server URL    like --mailbox, for a Blossom server (https://) on which sealed files
+                       and long histories wait. It is used only while the mailbox is on
+  --no-mailbox         contacts no relay or file server, even if the group uses the mailbox
   --pages [HOST:]PORT  serves the page with which people take part in a browser
   --pages-url URL      with --pages: the address of a proxy in front of it, such as
                        https://chat.example.org
@@ -114,6 +117,7 @@ export const OPTIONS = {
   // Bootstrap nodes of a private DHT, for tests.
   bootstrap: { type: 'string', multiple: true },
   mailbox: { type: 'string', multiple: true },
+  'file-server': { type: 'string', multiple: true },
   'no-mailbox': { type: 'boolean' },
   seed: { type: 'string', multiple: true },
   invite: { type: 'string' },
@@ -216,7 +220,7 @@ function read(
     port: integer('--port', values.port, { min: 0, max: 65_535 }),
     anywhere: values.anywhere ?? null,
     ...(values.bootstrap !== undefined && { bootstrap: values.bootstrap }),
-    relays: relayUrls(tokens.filter((token) => token.kind === 'option')),
+    ...mailboxServers(tokens.filter((token) => token.kind === 'option')),
     seeds: values.seed ?? [],
     invite: invite ?? null,
     ...deviceLinkIn(values['device-link'] ?? env['LOCKSTEP_DEVICE_LINK'], invite ?? code),
@@ -282,21 +286,24 @@ function address(option: string, text: string): void {
 }
 
 /** Reads the tokens, because `parseArgs` takes `--no-mailbox` for a value of `--mailbox`. */
-function relayUrls(
+function mailboxServers(
   options: readonly { readonly rawName: string; readonly value: string | undefined }[],
-): readonly string[] | null {
-  const named = options.filter(({ rawName }) => rawName === '--mailbox');
-  const urls = [...new Set(named.map(({ value = '' }) => value))];
-  const wrong = urls.find((url) => !isRelayUrl(url));
-  if (wrong !== undefined) throw new BadOption(`--mailbox: ${notRelayUrl(wrong)}`);
-  if (urls.length > RELAYS_MAX) throw new BadOption(`--mailbox: at most ${RELAYS_MAX} relays`);
-  if (!options.some(({ rawName }) => rawName === '--no-mailbox')) return urls;
-  if (urls.length > 0) throw new BadOption('--mailbox and --no-mailbox exclude each other');
-  return null;
-}
-
-export function notRelayUrl(text: string): string {
-  return `"${text}" is no relay URL such as wss://relay.example, in lower case`;
+): { readonly relays: readonly string[] | null; readonly fileServers: readonly string[] } {
+  const staysOut = options.some(({ rawName }) => rawName === '--no-mailbox');
+  const urlsOf = (option: ServerOption): readonly string[] => {
+    const { max, noun } = SERVER_OPTIONS[option];
+    const named = options
+      .filter(({ rawName }) => rawName === option)
+      .map(({ value = '' }) => value);
+    const urls = parseServerUrls(option, named);
+    if (!urls.ok) throw new BadOption(`${option}: ${urls.error}`);
+    if (urls.value.length > max) throw new BadOption(`${option}: at most ${max} ${noun}s`);
+    if (staysOut && named.length > 0)
+      throw new BadOption(`${option} and --no-mailbox exclude each other`);
+    return urls.value;
+  };
+  const relays = urlsOf('--mailbox');
+  return { relays: staysOut ? null : relays, fileServers: urlsOf('--file-server') };
 }
 
 function checkCode(code: string, seeds: readonly string[] | undefined): void {

@@ -1,21 +1,21 @@
-/** `lockstep check`: probes a peer's address, mailbox relays by their URLs, or the relays of a running peer's group. */
+/** `lockstep check`: probes a peer's address, relays and file servers by their URLs, or the relays of a running peer's group. */
 import type { RelayProbe } from '../../../shared/mailbox/status.ts';
-import { isRelayUrl } from '../../../shared/record/mailbox.ts';
 import { formatAddress, parseAddress } from '../../peer/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
 import { queryControlSocket } from '../control-socket.ts';
 import { openRelayPool } from '../mailbox-options.ts';
-import { notRelayUrl, parseCommandLine } from '../options.ts';
+import { parseCommandLine } from '../options.ts';
+import { parseServerUrls } from '../server-urls.ts';
 import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
 import type { SubcommandResult } from './subcommand.ts';
 
-/** Succeeds if a peer answers, or if every relay stores a test event. */
+/** Succeeds if a peer answers, or if every server keeps what it is given. */
 export function runCheckCommand(args: readonly string[]): Promise<SubcommandResult> {
   const [first = ''] = args;
   if (first.startsWith('--')) return checkRunningPeer(args);
-  return /^wss?:\/\//i.test(first) ? checkRelays(args) : checkAddress(first);
+  return /^(?:ws|http)s?:\/\//i.test(first) ? checkServers(args) : checkAddress(first);
 }
 
 async function checkAddress(text: string): Promise<SubcommandResult> {
@@ -30,12 +30,20 @@ async function checkAddress(text: string): Promise<SubcommandResult> {
   return { code: answer === 'answers' ? 0 : 1, words };
 }
 
-async function checkRelays(args: readonly string[]): Promise<SubcommandResult> {
-  const wrong = args.find((url) => !isRelayUrl(url));
-  if (wrong !== undefined) return { code: 2, words: `check: ${notRelayUrl(wrong)}` };
-  const urls = [...new Set(args)];
-  const relays = await openRelayPool(urls, createLogger({ level: 'silent' }));
-  const probes = await Promise.all(urls.map((url) => relays.probe(url)));
+async function checkServers(args: readonly string[]): Promise<SubcommandResult> {
+  const { http = [], other = [] } = Object.groupBy(args, (url) =>
+    /^https?:/i.test(url) ? 'http' : 'other',
+  );
+  const relayUrls = parseServerUrls('--mailbox', other);
+  if (!relayUrls.ok) return { code: 2, words: `check: ${relayUrls.error}` };
+  const servers = parseServerUrls('--file-server', http);
+  if (!servers.ok) return { code: 2, words: `check: ${servers.error}` };
+  const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
+  const relays = await openRelayPool(relayUrls.value, createLogger({ level: 'silent' }));
+  const probes = await Promise.all([
+    ...relayUrls.value.map((url) => relays.probe(url)),
+    ...servers.value.map((url) => probeFileServer(url, servers.value)),
+  ]);
   relays.close();
   return resultOf(probes);
 }
@@ -44,7 +52,10 @@ async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResu
   const options = parseCommandLine(args);
   if (!options.ok) return { code: 2, words: options.error };
   if (typeof options.value === 'string')
-    return { code: 2, words: 'check needs HOST:PORT, URLs of relays, or --data DIR' };
+    return {
+      code: 2,
+      words: 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR',
+    };
   const probes = await queryControlSocket(options.value.data, 'probe');
   if (!probes.ok) return { code: 1, words: probes.error };
   if (probes.value.length === 0) return { code: 1, words: 'This peer uses no mailbox.' };

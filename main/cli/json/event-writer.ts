@@ -152,8 +152,17 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       return JSON.stringify({ event: 'status', ...status, person: selfOf(status), members });
     }
     case 'file': {
-      const { digest, here, isHeldBack, isWanted, size, sources } = event;
-      return JSON.stringify({ event: 'file', digest, size, here, isWanted, sources, isHeldBack });
+      const { digest, here, isHeldBack, isWanted, mail, size, sources } = event;
+      return JSON.stringify({
+        event: 'file',
+        digest,
+        size,
+        here,
+        isWanted,
+        sources,
+        isHeldBack,
+        mail,
+      });
     }
     case 'mail-deliveries':
       return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });

@@ -1,6 +1,7 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
 import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus, PeerKey } from '../../../shared/model.ts';
+import { isFileServerUrl } from '../../../shared/record/file-servers.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
@@ -11,6 +12,12 @@ const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
   refusing: 'refuses mail',
   dropping: 'accepts mail, but does not keep it',
   forbidden: 'not contacted, because it is no public wss:// address; --mailbox URL allows it',
+};
+
+const FILE_SERVER_STATES: typeof STATES = {
+  ...STATES,
+  refusing: 'refuses sealed files',
+  dropping: 'accepts files, but does not keep them',
 };
 
 const REFUSALS: Readonly<Record<RelayRefusal, string>> = {
@@ -26,6 +33,7 @@ function relayLine(url: string, state: keyof typeof STATES, detail?: RelayRefusa
 }
 
 export function probeLine({ detail, result, url }: RelayProbe): string {
+  if (isFileServerUrl(url)) return `${url}: ${FILE_SERVER_STATES[result]}`;
   return relayLine(url, result, detail);
 }
 
@@ -53,10 +61,11 @@ export function mailboxHeadline({ mailbox }: PeerStatus): string | null {
 export function mailboxLines(status: PeerStatus): readonly string[] {
   const [{ mailbox }, headline] = [status, mailboxHeadline(status)];
   if (mailbox === undefined || headline === null) return [];
-  const { relays, unposted, unreachable } = mailbox;
+  const { fileServers = [], relays, unposted, unreachable } = mailbox;
   return [
     unposted === 0 ? headline : `${headline}; own messages not on two relays yet: ${unposted}`,
     ...relays.map(({ detail, state, url }) => relayLine(url, state, detail)),
+    ...(fileServers.length === 0 ? [] : [`file servers: ${fileServers.join(', ')}`]),
     ...(unreachable.length === 0 ? [] : [`mail does not reach ${memberList(status, unreachable)}`]),
   ];
 }

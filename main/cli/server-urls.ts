@@ -1,0 +1,38 @@
+/** The rules for the URLs of relays and file servers on the command line. */
+import {
+  FILE_SERVERS_MAX,
+  isFileServerUrl,
+  normaliseFileServerUrl,
+} from '../../shared/record/file-servers.ts';
+import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+
+export const SERVER_OPTIONS = {
+  '--mailbox': {
+    noun: 'relay',
+    example: 'wss://relay.example',
+    max: RELAYS_MAX,
+    isUrl: isRelayUrl,
+  },
+  '--file-server': {
+    noun: 'file server',
+    example: 'https://files.example',
+    max: FILE_SERVERS_MAX,
+    isUrl: isFileServerUrl,
+  },
+} as const;
+
+export type ServerOption = keyof typeof SERVER_OPTIONS;
+
+/** The distinct URLs, or a message about the first malformed one. */
+export function parseServerUrls(
+  option: ServerOption,
+  words: readonly string[],
+): Result<readonly string[], string> {
+  const { example, isUrl, noun } = SERVER_OPTIONS[option];
+  const urls = option === '--file-server' ? words.map(normaliseFileServerUrl) : words;
+  const wrong = urls.find((url) => !isUrl(url));
+  return wrong === undefined
+    ? ok([...new Set(urls)])
+    : err(`"${wrong}" is no ${noun} URL such as ${example}, in lower case`);
+}
