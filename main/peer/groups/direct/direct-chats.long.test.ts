@@ -236,6 +236,9 @@ test('with the shared group’s mailbox, two who are never online together get i
   );
   await meet('Choir', ada, ben);
   valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  // The apps don't allow this address, so it is never contacted.
+  const servers = [urls[0].replace('ws', 'http')];
+  valueOf(await peerIn(ada, 'Choir').mailbox.chooseFileServers({ servers }));
   await until(() => {
     for (const app of [ada, ben])
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
@@ -257,6 +260,7 @@ test('with the shared group’s mailbox, two who are never online together get i
   await visit(ada, async () => {
     valueOf(await writeTo(ada, 'Choir', 'Ben'));
     await ada.say('Ben', 'by mail');
+    await until(() => expect(ada.status('Ben').mailbox.fileServers).toEqual(servers));
     // The invitation, and the first text.
     await until(async () => expect(await notesIn(ada, 'Choir')).toBe(2));
   });
