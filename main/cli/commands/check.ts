@@ -31,9 +31,8 @@ async function checkAddress(text: string): Promise<SubcommandResult> {
 }
 
 async function checkServers(args: readonly string[]): Promise<SubcommandResult> {
-  const { http = [], other = [] } = Object.groupBy(args, (url) =>
-    /^https?:/i.test(url) ? 'http' : 'other',
-  );
+  const http = args.filter((url) => /^https?:/i.test(url));
+  const other = args.filter((url) => !http.includes(url));
   const relayUrls = parseServerUrls('--mailbox', other);
   if (!relayUrls.ok) return { code: 2, words: `check: ${relayUrls.error}` };
   const servers = parseServerUrls('--file-server', http);
