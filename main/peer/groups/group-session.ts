@@ -343,7 +343,7 @@ export class GroupSession implements GroupAnswers {
       lastStatus: () => this.#status,
       pollStatus: () => this.peer?.status(),
       readTo: () => this.#stored()?.readTo ?? 0,
-      send: (seq, to) => this.#openPeer()?.last.sendPresence({ kind: 'has-read', seq }, to),
+      send: (seq, to) => this.#openPeer()?.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
         if (unread === 0) notifier.onRead(this.ref, 'elsewhere');

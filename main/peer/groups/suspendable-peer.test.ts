@@ -119,7 +119,7 @@ async function openPeerHandle(
     direct: NOT_DIRECT,
     decisionsFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
-    sendPresence: () => undefined,
+    sendPresence: ({ kind }, to) => story.push(`${number} sends ${kind} to ${to ?? 'all'}`),
     status: () => status,
     diagnose: () => Promise.resolve([]),
     watch: () => {},
@@ -294,4 +294,9 @@ test('quitting during a suspend does not reopen the peer', async () => {
   expect(await sending).toEqual(err(notSent));
   await suspendable.wake();
   expect(story).toEqual(['1 has left', 'heard closed']);
+});
+
+test('presence for one peer is not broadcast', () => {
+  peer.sendPresence({ kind: 'has-read', seq: 1 }, 9);
+  expect(story).toEqual(['1 sends has-read to 9']);
 });

@@ -3,7 +3,7 @@
  * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
  * answer, and a data folder is never opened while it is still in use.
  */
-import type { PeerError, PeerEvent, PeerStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerEvent, PeerId, PeerStatus } from '../../../shared/model.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -112,8 +112,8 @@ class SuspendablePeer implements PeerHandle {
   }
 
   /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
-  sendPresence(presence: Presence): void {
-    this.#peer.sendPresence(presence);
+  sendPresence(presence: Presence, to?: PeerId): void {
+    this.#peer.sendPresence(presence, to);
   }
 
   /**
