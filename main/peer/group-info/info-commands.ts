@@ -28,7 +28,13 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../../../shared/record/record.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
-import { NOT_READY, type Outbox, badCommandAsync, badCommand } from '../node/commands/outbox.ts';
+import {
+  NOT_READY,
+  type Outbox,
+  badCommandAsync,
+  badCommand,
+  onlyAdminsCan,
+} from '../node/commands/outbox.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
@@ -108,7 +114,7 @@ export class InfoCommands implements GroupInfoAnswers {
 
   /** Leaves the group info to admins, or to every member again; for admins. */
   restrictInfo({ isOn }: { readonly isOn: boolean }, ref?: unknown): Promise<SendOutcome> {
-    if (!this.#deps.group.isAdmin) return badCommandAsync('only admins can say who may pin');
+    if (!this.#deps.group.isAdmin) return onlyAdminsCan('say who may pin');
     return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, ref));
   }
 

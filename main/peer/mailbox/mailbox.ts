@@ -40,7 +40,7 @@ import {
 import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { badCommandAsync } from '../node/commands/outbox.ts';
+import { badCommandAsync, onlyAdminsCan } from '../node/commands/outbox.ts';
 import { uncommittedOf } from '../node/history.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
@@ -93,7 +93,7 @@ export class Mailbox {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
     if (group.roster?.mayChooseRelays(group.self) !== true)
-      return badCommandAsync('only admins can choose the relays of the mailbox');
+      return onlyAdminsCan('choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
       return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))
@@ -106,7 +106,7 @@ export class Mailbox {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
     if (group.roster?.mayChooseRelays(group.self) !== true)
-      return badCommandAsync('only admins can choose the file servers');
+      return onlyAdminsCan('choose the file servers');
     if (unique.length > FILE_SERVERS_MAX)
       return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
     if (!unique.every(isFileServerUrl))

@@ -149,6 +149,11 @@ export const entry = {
       `Diese Nachricht hat ${count(bytes)} Bytes, ${count(most)} sind erlaubt. Mach zwei daraus.`,
     textTooLong: 'Diese Nachricht ist zu lang. Mach zwei daraus.',
     badName: 'In diesem Namen sind Zeichen, die niemand lesen kann. Wähl einen anderen.',
+    listClosed: 'Diese Liste wurde geschlossen.',
+    messageDeleted: 'Diese Nachricht wurde gelöscht.',
+    notAdmin: 'Das können nur Admins.',
+    earlierAdmin:
+      'Diese Person war schon Admin, bevor die Gruppe weitergemacht hat. Frag einen anderen Admin.',
     notPossible: 'Das geht nicht mehr.',
     isNeeded:
       'Ohne diese Person könnte die Gruppe nichts entscheiden. Versuch es noch einmal, wenn mehr von euch da sind.',

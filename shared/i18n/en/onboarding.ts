@@ -140,6 +140,10 @@ export const entry = {
       `This message has ${count(bytes)} bytes; at most ${count(most)} fit into one. Split it in two.`,
     textTooLong: 'This message is too long. Split it in two.',
     badName: 'This name has characters that nobody can read. Choose another one.',
+    listClosed: 'This list has been closed.',
+    messageDeleted: 'This message has been deleted.',
+    notAdmin: 'Only admins can do that.',
+    earlierAdmin: 'This person was an admin before the group went on. Ask another admin.',
     notPossible: 'This is not possible any more.',
     isNeeded:
       'Without this person the group could decide nothing. Try it again when more of you are here.',

@@ -63,7 +63,7 @@ export interface ListResult {
 }
 
 export const NO_LIST = 'that message is no list';
-export const IS_CLOSED = 'that list is closed';
+export const IS_CLOSED = { reason: 'list-closed', message: 'that list is closed' } as const;
 
 /** Record types that add an option to a list or close it. */
 const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);

@@ -41,7 +41,7 @@ import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommandAsync, NOT_READY, type Outbox, badCommand } from './outbox.ts';
+import { badCommandAsync, NOT_READY, type Outbox, badCommand, onlyAdminsCan } from './outbox.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
@@ -50,8 +50,10 @@ export const STILL_JOINING: PeerError = {
 };
 
 /** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
-const EARLIER_ADMIN_REFUSAL =
-  'they were an admin before the group went on, and you only stand in: ask another admin';
+const EARLIER_ADMIN_REFUSAL = {
+  reason: 'earlier-admin',
+  message: 'they were an admin before the group went on, and you only stand in: ask another admin',
+} as const;
 
 const DIRECT_CHAT_REFUSAL = 'this is a chat of two: nobody else can be invited';
 
@@ -144,7 +146,7 @@ export class MembershipCommands implements MembershipAnswers {
   removeMember({ endsInvites = false, who: key }: Removal, ref?: unknown): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
-    if (!group.isAdmin) return badCommandAsync('only admins can remove somebody');
+    if (!group.isAdmin) return onlyAdminsCan('remove somebody');
     if (group.isSelf(who)) {
       return badCommandAsync('nobody can remove themselves: leave the group');
     }
@@ -184,7 +186,7 @@ export class MembershipCommands implements MembershipAnswers {
     ref?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommandAsync('only admins can appoint admins');
+    if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
     if (group.isSelf(who)) {
       return badCommandAsync('only another admin can take that from you');
@@ -196,7 +198,7 @@ export class MembershipCommands implements MembershipAnswers {
   /** Forbids or allows learners; for admins. */
   allowBrowsers(policy: BrowserPolicy, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommandAsync('only admins can forbid or allow browsers');
+    if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
     if (!policy.isAllowed && group.learners.has(group.self)) {
       return badCommandAsync('a browser can not forbid browsers: it would lock itself out');
     }

@@ -59,7 +59,7 @@ import { nameError } from '../peer-options.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
-import { badCommandAsync, type Outbox, badCommand } from './outbox.ts';
+import { badCommandAsync, type Outbox, badCommand, onlyAdminsCan } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
@@ -90,6 +90,8 @@ interface FileCaption extends MessageContext {
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reduced?: Uint8Array | undefined;
 }
+
+const IS_DELETED = { reason: 'message-deleted', message: 'that message is deleted' } as const;
 
 type Content = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
@@ -188,8 +190,7 @@ export class MessageCommands implements MessageAnswers {
       this.#deps.history.isErased(message),
       this.#deps.lists.outlineOf(message),
     ]);
-    if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommand('that message is deleted');
+    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
@@ -210,8 +211,7 @@ export class MessageCommands implements MessageAnswers {
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
-    if (isErased || this.#deps.additions.hasDeleted(message))
-      return badCommand('that message is deleted');
+    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
   }
 
@@ -237,7 +237,7 @@ export class MessageCommands implements MessageAnswers {
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
   hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return badCommandAsync('only admins can hide what somebody has said');
+    if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
   }
 

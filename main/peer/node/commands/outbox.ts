@@ -36,6 +36,10 @@ export function badCommandAsync(why: string | Rejection): Promise<SendOutcome> {
   return Promise.resolve(badCommand(why));
 }
 
+export function onlyAdminsCan(action: string): Promise<SendOutcome> {
+  return badCommandAsync({ reason: 'not-admin', message: `only admins can ${action}` });
+}
+
 export interface SendRequest {
   /** Returned with the answer. */
   readonly ref: unknown;
