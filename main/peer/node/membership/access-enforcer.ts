@@ -10,10 +10,11 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { decodeRemovalEvidence, type RemovalEvidence, WAIT } from './admission.ts';
+import { WAIT } from './admission.ts';
 import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
+import { decodeRemovalEvidence, type RemovalEvidence } from './removal-evidence.ts';
 
 export interface AccessEnforcerDeps {
   readonly core: CoreRunner;
@@ -86,24 +87,23 @@ export class AccessEnforcer {
 
   /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
   acceptRemoval(bytes: Uint8Array): boolean {
-    const { admission, self } = this.#deps.group;
+    const { mutableRoster: roster, self } = this.#deps.group;
     const decoded = decodeRemovalEvidence(bytes);
-    if (decoded === null || admission === null) return false;
+    if (decoded === null || roster === undefined) return false;
     const { isFinal, message, vouchers = [] } = decoded;
-    const { roster } = admission;
     const unknown = vouchers.filter((voucher) => {
       const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
       const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
       return (
         isNew &&
         this.#deps.group.signatures?.isIntact(voucher) === true &&
-        admission.applyPending(voucher)
+        roster.applyPending(voucher)
       );
     });
     const evidence = { isFinal, message, vouchers: unknown };
     if (roster.wouldRemove(message)) {
-      if (admission.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self) && admission.applyCommittedElsewhere(message)) {
+      if (roster.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
+    } else if (isFinal && !roster.removed.has(self) && roster.applyCommittedElsewhere(message)) {
       // Two admins have removed each other, and the other one's removal was committed first.
       this.#persistOwnRemoval(evidence, 'front');
     }

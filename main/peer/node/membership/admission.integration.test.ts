@@ -7,9 +7,10 @@ import {
   encodeKey,
 } from '../../../../shared/record/membership.ts';
 import { ADMISSION, REVOCATION } from '../../../../shared/record/record.ts';
+import { Roster } from '../../../../shared/record/roster.ts';
 import { unsigned } from '../../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../../keys/group-id.ts';
-import { createIdentity, type Identity } from '../../keys/identity.ts';
+import { createIdentity, type Identity, verifySignature } from '../../keys/identity.ts';
 import { createInvite, type Ticket, ticketOf, admissionFromTicket } from '../../keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
@@ -22,15 +23,17 @@ interface Situation {
   isCatchingUp: boolean;
 }
 
-function doorIn(now: Situation): AdmissionControl {
-  return new AdmissionControl(testGroup, {
-    isSigned: () => true,
+function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
+  const roster = new Roster(founder.publicKey, { isSigned: () => true, verify: verifySignature });
+  const door = new AdmissionControl(testGroup, {
+    roster,
     commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
     isCatchingUp: () => now.isCatchingUp,
     isRefused: () => false,
     writeRecord: () => Promise.resolve(false),
   });
+  return Object.assign(door, { roster });
 }
 
 /** A peer that claims to have been admitted with this invite. */
@@ -81,7 +84,7 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
   now.isCatchingUp = false;
   expect(door.impostors(60_000)).toEqual([]);
   // A member delivers the admission record.
-  door.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
+  door.roster.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
   expect(door.impostors(70_000)).toEqual([late.admission.who]);
   expect(door.impostors(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
@@ -136,9 +139,9 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   expect(door.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
-  door.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
+  door.roster.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
-  door.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  door.roster.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isBelieved(ticket)).toBe(false);
 });
 

@@ -9,8 +9,6 @@ import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
-import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import {
   type Admission,
@@ -18,18 +16,12 @@ import {
   encodeAdmission,
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
-import { type IsSigned, payloadOf } from '../../../../shared/record/payload.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { BROWSERS, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
-import { type AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
+import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import {
-  encodeRoots,
-  forkPointsOf,
-  type Group,
-  isChatRoots,
-  readRoots,
-} from '../../keys/group-id.ts';
+import { encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
 import { encodeClosureProof } from '../../keys/invite-closure.ts';
 import type { Ticket } from '../../keys/invite.ts';
@@ -43,6 +35,7 @@ import {
 import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
+import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
 
 /** The lifetime of a join code, milliseconds. */
 export const JOIN_CODE_MS = 10 * 60_000;
@@ -74,13 +67,10 @@ const UNKNOWN_CHAIN_MAX = 16;
 /** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
 const EVIDENCE_BYTES_MAX = 60 * 1024;
 
-/** The most admissions that come with the evidence of a removal. */
-const VOUCHERS_MAX = 32;
+export type ReadonlyRoster = Omit<Roster, `apply${string}`>;
 
 export interface AdmissionDeps {
-  /** Verifies the author's signature. */
-  readonly isSigned: IsSigned;
-  /** The commit index. */
+  readonly roster: ReadonlyRoster;
   readonly commitIndex: () => Seq;
   readonly hasQuorum: () => boolean;
   readonly isCatchingUp: () => boolean;
@@ -137,7 +127,7 @@ const NOT_INVITED: Refusal = {
 export class AdmissionControl {
   readonly #deps: AdmissionDeps;
   readonly #group: Group;
-  readonly #roster: Roster;
+  readonly #roster: ReadonlyRoster;
   /** Ordered by expiry. */
   #codes: readonly Code[] = [];
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
@@ -153,15 +143,7 @@ export class AdmissionControl {
   constructor(group: Group, deps: AdmissionDeps) {
     this.#group = group;
     this.#deps = deps;
-    const { isSigned } = deps;
-    const { roots } = group;
-    const checks = { isSigned, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
-  }
-
-  /** A read-only view of the members, admins and invites. */
-  get roster(): Omit<Roster, `apply${string}`> {
-    return this.#roster;
+    this.#roster = deps.roster;
   }
 
   /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
@@ -212,13 +194,6 @@ export class AdmissionControl {
     return this.#refusalForChain(by, this.#unknownSuffixOf(inviteChain), voucher) === null;
   }
 
-  /**
-   * Takes a committed voter set. The replay passes voter sets before control records: see {@link Roster.applyVoters}.
-   */
-  applyVoters(seq: Seq, voters: readonly PeerKey[]): void {
-    this.#roster.applyVoters(seq, voters);
-  }
-
   /** A member's proof of membership; null while its admission is unknown here. */
   credentialsOf(who: PeerKey): Credentials | null {
     const inviteChain = this.#roster.admissionChainOf(who);
@@ -244,24 +219,10 @@ export class AdmissionControl {
     return { key: terms.key, code, until: terms.until };
   }
 
-  /** Takes a committed record, in log order. Returns whether the roster may have changed. */
-  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
-    const hasChanged = this.#roster.applyCommitted(message);
-    if (hasChanged && isAdmission(message.body)) {
-      const payload = payloadOf(message.body);
-      if (payload.kind === 'admission') this.#decided.get(payload.who)?.();
-    }
-    return hasChanged;
-  }
-
-  /** Takes a removal that is committed at another peer: see {@link Roster.applyCommittedElsewhere}. */
-  applyCommittedElsewhere(message: Message): boolean {
-    return this.#roster.applyCommittedElsewhere(message);
-  }
-
-  /** Takes a pending record. Returns whether the roster may have changed. */
-  applyPending(message: Message): boolean {
-    return this.#roster.applyPending(message);
+  /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
+  onCommitted({ body }: Message): void {
+    const payload = isAdmission(body) ? payloadOf(body) : null;
+    if (payload?.kind === 'admission') this.#decided.get(payload.who)?.();
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
@@ -484,31 +445,4 @@ export class AdmissionControl {
     await withTimeout(new Promise<void>((resolve) => this.#decided.set(who, resolve)), DECISION_MS);
     this.#decided.delete(who);
   }
-}
-
-/** The evidence in a REMOVED refusal. */
-export interface RemovalEvidence {
-  /** The signed removal or retirement. */
-  readonly message: Message;
-  /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
-  readonly vouchers?: readonly Message[];
-  /** Whether the sender has committed it. */
-  readonly isFinal: boolean;
-}
-
-export function encodeRemovalEvidence(evidence: RemovalEvidence): Uint8Array {
-  const { isFinal, message, vouchers = [] } = evidence;
-  const w = new ByteWriter();
-  writeMessages(w, [message, ...vouchers]);
-  // Older apps ignore this byte.
-  if (isFinal) w.u8(1);
-  return w.take();
-}
-
-/** Null if the bytes are malformed. */
-export function decodeRemovalEvidence(bytes: Uint8Array): RemovalEvidence | null {
-  const r = new ByteReader(bytes);
-  const [message, ...vouchers] = readMessages(r);
-  if (r.error !== null || message === undefined || vouchers.length > VOUCHERS_MAX) return null;
-  return { message, isFinal: r.remaining > 0, ...(vouchers.length > 0 && { vouchers }) };
 }

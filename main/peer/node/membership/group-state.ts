@@ -9,6 +9,7 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
 import { LearnerDirectory } from '../../../../shared/record/learners.ts';
+import { Roster } from '../../../../shared/record/roster.ts';
 import {
   forkPointsOf,
   createGroup,
@@ -16,8 +17,9 @@ import {
   encodeRoots,
   type Group,
   groupOf,
+  isChatRoots,
 } from '../../keys/group-id.ts';
-import type { Identity } from '../../keys/identity.ts';
+import { type Identity, verifySignature } from '../../keys/identity.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
 import type { Logger } from '../../logger.ts';
@@ -32,7 +34,7 @@ import type { LogStore } from '../../storage/log-store.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
-import { AdmissionControl, NO_BROWSERS } from './admission.ts';
+import { AdmissionControl, NO_BROWSERS, type ReadonlyRoster } from './admission.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 
@@ -64,6 +66,7 @@ export class GroupState {
   );
   readonly #deps: GroupStateDeps;
   #current: Group | null = null;
+  #roster: Roster | undefined;
   #admission: AdmissionControl | null = null;
   #signatures: RecordVerifier | null = null;
   #secret: Uint8Array | null = null;
@@ -90,8 +93,13 @@ export class GroupState {
     return this.#admission;
   }
 
-  get roster(): AdmissionControl['roster'] | undefined {
-    return this.#admission?.roster;
+  get roster(): ReadonlyRoster | undefined {
+    return this.#roster;
+  }
+
+  /** Only `Members` applies records, and `AccessEnforcer` the evidence of this peer's own removal. */
+  get mutableRoster(): Roster | undefined {
+    return this.#roster;
   }
 
   get signatures(): RecordVerifier | null {
@@ -197,8 +205,11 @@ export class GroupState {
     const { core, outbox } = this.#deps;
     this.#current = group;
     this.#signatures = new RecordVerifier(group.origin);
+    const { roots } = group;
+    const checks = { isSigned: this.isSigned, verify: verifySignature };
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
     this.#admission = new AdmissionControl(group, {
-      isSigned: this.isSigned,
+      roster: this.#roster,
       commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,

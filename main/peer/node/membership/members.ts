@@ -222,41 +222,43 @@ export class Members {
   /** Takes a committed voter set, from which the roster learns who has followed a fork. */
   applyVoters(entry: Entry): void {
     const voters = votersIn(entry).map(({ key }) => key);
-    this.#deps.group.admission?.applyVoters(entry.seq, voters);
+    this.#deps.group.mutableRoster?.applyVoters(entry.seq, voters);
   }
 
   /** In log order. Returns what the entry may have changed. */
   applyCommitted(entry: Entry): 'roster' | 'profile' | null {
-    const { admission } = this.#deps.group;
+    const { admission, mutableRoster: roster } = this.#deps.group;
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
       return this.#profile.noteVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
-    if (admission !== null && this.#topics.applyCommitted(entry, admission.roster))
-      return 'profile';
+    if (roster !== undefined && this.#topics.applyCommitted(entry, roster)) return 'profile';
     this.push.applyCommitted(entry);
     this.aliases.apply(entry);
-    if (admission !== null) this.blobs.applyCommitted(entry, admission.roster);
-    const isMail = admission !== null && this.mail.applyCommitted(entry, admission.roster);
+    if (roster !== undefined) this.blobs.applyCommitted(entry, roster);
+    const isMail = roster !== undefined && this.mail.applyCommitted(entry, roster);
     if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
     const isRenamed = this.#profile.applyCommitted(entry);
-    if (admission?.applyCommitted(entry) === true) return 'roster';
+    if (roster?.applyCommitted(entry) === true) {
+      admission?.onCommitted(entry);
+      return 'roster';
+    }
     return isRenamed || isMail ? 'profile' : null;
   }
 
   /** Returns whether the message may have changed something. */
   applyPending(message: Message): boolean {
     if (!isControlRecord(message.body)) return false;
-    const { admission } = this.#deps.group;
-    if (admission !== null && this.#topics.applyPending(message, admission.roster)) return true;
+    const roster = this.#deps.group.mutableRoster;
+    if (roster !== undefined && this.#topics.applyPending(message, roster)) return true;
     this.push.applyPending(message);
     this.aliases.apply(message);
     this.blobs.applyPending(message);
     if (this.mail.applyPending(message)) return true;
     if (this.#deps.group.learners.applyPending(message)) return true;
     const isRenamed = this.#profile.applyPending(message);
-    return admission?.applyPending(message) === true || isRenamed;
+    return roster?.applyPending(message) === true || isRenamed;
   }
 
   noteQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
