@@ -223,6 +223,10 @@ export class GroupSession implements GroupAnswers {
     });
   }
 
+  postGreetings(): void {
+    this.peer?.last.mailbox.postGreetings();
+  }
+
   /** Counts the unread messages now, so that the next snapshot is right about them. */
   async recountUnread(): Promise<void> {
     await this.conversation?.recountUnread();

@@ -57,7 +57,7 @@ export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
   sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
     this.#changeEarly(ref, (early) => [...early, { kind: 'queued', text }]);
     this.flushEarly(ref);
-    this.#options.manager.get(ref)?.peer?.last.mailbox.postGreetings();
+    this.#options.manager.get(ref)?.postGreetings();
     return null;
   }
 
