@@ -3,6 +3,7 @@
  * its own transaction. A tab that was frozen while another took over can therefore never write again.
  *
  * iOS drops connections in the background (WebKit bug 197050). A transaction that fails that way runs again on a new one.
+ * If none can be opened, as in a WebKit worker that has lost its network process, the page stops and offers a reload.
  */
 import { crypto } from '../crypto.ts';
 
