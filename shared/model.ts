@@ -384,7 +384,7 @@ export type WarningCode =
   | 'BLOCKED'
   /** The listening address is not available on this computer; the peer waits for it. */
   | 'NO_ADDRESS'
-  /** This peer is a learner, and a member says that an admin has forbidden those. The peer keeps trying. */
+  /** This peer is a learner, and a member says that an admin has forbidden learners. The peer keeps trying. */
   | 'BROWSERS_FORBIDDEN'
   /** A small file of state is damaged or unreadable, and the peer goes on without it. `about` is its name. */
   | 'DAMAGED'

@@ -64,7 +64,7 @@ export async function readHead({ address, body, type }: WebPage): Promise<PageHe
 /** Streaming parser that collects a page's title and meta tags. */
 class TagReader {
   isPastHead = false;
-  /** From the first meta tag that declares a known encoding. */
+  /** The encoding from the first meta tag that declares a known one. */
   namedEncoding: string | null = null;
   readonly #decoder: TextDecoder;
   readonly #meta = new Map<string, string>();

@@ -1,7 +1,7 @@
 /** Classifies addresses by where they are reachable from. Pure: it only parses them, and probes nothing. */
 import type { PeerId, Reachability } from '../../shared/model.ts';
 
-/** From this computer only, from the local network, or from the internet. */
+/** Where a peer can be reached from: this computer only, the local network, or the internet. */
 export type Reach = 'computer' | 'network' | 'everywhere';
 
 /** Loopback hosts. */

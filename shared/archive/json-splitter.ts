@@ -83,7 +83,7 @@ export class JsonSplitter {
     return this.#isInString;
   }
 
-  /** For the same reason, a string ends with its line at the latest. */
+  /** A string ends with its line at the latest, so that a stray quotation mark spoils only its own value. */
   #endsString(char: string): boolean {
     const isClosed = char === '"' && !this.#isEscaped;
     this.#isEscaped = char === '\\' && !this.#isEscaped;

@@ -23,7 +23,7 @@ export interface ExportFile extends ByteSource {
 }
 
 export type ReadExport =
-  /** One for each way to read the timestamps. With more than one, the user must choose. */
+  /** One chat for each way to read the timestamps. If there are several, the user must choose. */
   | { readonly kind: 'readings'; readonly readings: readonly ImportedChat[] }
   | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
 

@@ -8,7 +8,7 @@ const FIELD = /^([ \t]*"\w+": )([^{[\s][^\r\n]*)/;
 /** Version 5.9 writes the words of a gift as `text`, and then an empty `text`, which would win. */
 const EMPTY_TEXT = /"text": "",(?=\s*"text_entities")/;
 
-/** Undefined if it is beyond repair. */
+/** Undefined if the JSON is beyond repair. */
 export function parseTelegramJson(json: string): unknown {
   const text = json.replace(EMPTY_TEXT, '');
   return (

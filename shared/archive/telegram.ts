@@ -15,7 +15,7 @@ import { isPartial, telegramMessage } from './telegram-message.ts';
 
 /** A chat in the export of an account. */
 export interface ListedChat {
-  /** Its path in the file, such as `chats.list.3`. */
+  /** The chat's path in the file, such as `chats.list.3`. */
   readonly id: string;
   readonly title: string;
   readonly messages: number;

@@ -5,7 +5,7 @@ import { indexOfLatin1, latin1At, unlessMalformed, viewOf } from './bytes.ts';
 export const EXIF = 'Exif\0\0';
 const ORIENTATION_TAG = 0x0112;
 
-/** From 2 to 8; null for an upright picture. */
+/** The Exif orientation, from 2 to 8; null for an upright picture. */
 export function orientationIn(exif: Uint8Array): number | null {
   const view = viewOf(latin1At(exif, 0, 6) === EXIF ? exif.subarray(6) : exif);
   return unlessMalformed(() => {

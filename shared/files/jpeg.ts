@@ -9,7 +9,7 @@ const JFIF_BYTES = 18;
 
 interface Segment {
   readonly marker: number;
-  /** From its marker on. A scan includes its entropy-coded data. */
+  /** The segment's bytes from its marker on. A scan includes its entropy-coded data. */
   readonly bytes: Uint8Array;
   readonly at: number;
 }

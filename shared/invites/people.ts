@@ -11,7 +11,7 @@ export interface InvitePeople {
 
 const NAMES_MAX = 3;
 
-/** For all names together, as UTF-8: a longer link has a denser QR code. */
+/** The limit for all names together, as UTF-8: a longer link has a denser QR code. */
 const NAMES_BYTES_MAX = 24;
 
 /** Takes the first names that fit, in the order given. Null if that would tell no more than the inviter's name. */

@@ -7,7 +7,7 @@
 export type Retention = 'everything' | 'membership';
 
 export interface Capabilities {
-  /** For wording: in a browser there is no word about “this computer”, ports or trays. */
+  /** Selects the wording: a browser's texts don't mention “this computer”, ports or trays. */
   readonly host: 'desktop' | 'browser';
   readonly retention: Retention;
   /** `startGroup`, and forking with `forkGroup`. */

@@ -61,7 +61,7 @@ export interface PeerProfile {
 
 /** The fields that starting and joining have in common. */
 export interface NewIdentity extends Omit<PeerProfile, 'id'> {
-  /** Null: the app picks one. */
+  /** Null lets the app choose the id. */
   readonly id: PeerId | null;
 }
 
@@ -377,9 +377,9 @@ export interface Unread {
 
 /** What is known of a final message beyond its row. */
 export interface MessageDetails {
-  /** When it became final on this computer, milliseconds since 1970; null if unknown. */
+  /** When the message became final on this computer, milliseconds since 1970; null if unknown. */
   readonly finalAt: number | null;
-  /** Its edit history, oldest first. */
+  /** The message's edit history, oldest first. */
   readonly versions: readonly MessageVersion[];
 }
 
@@ -611,7 +611,7 @@ export type GroupEvent = {
 
 /** Every event that the renderer receives. */
 export type RendererEvent =
-  /** At most once a frame. */
+  /** Emitted at most once per frame. */
   | { readonly kind: 'app-changed'; readonly payload: AppView }
   /** A command from the native menu, which the renderer runs. */
   | { readonly kind: 'command-chosen'; readonly payload: UiCommand }

@@ -25,7 +25,10 @@ export interface DeviceView {
   readonly awaited: number;
   /** The devices that the listed device has linked, transitively. Never includes the local device. */
   readonly descendants: readonly DeviceId[];
-  /** The user has confirmed it: in a link with this device, on the device that has linked this one, or by keeping it at a retirement. */
+  /**
+   * The user has confirmed the device: by linking it with this device, on the device that linked this one, or by keeping it at
+   * a retirement.
+   */
   readonly isVouched: boolean;
   /** The number of the device's invites that are still usable. */
   readonly openInvites: number;

@@ -17,7 +17,7 @@ export interface ListedMessage {
   /** The author's display name in that group; empty if it is unknown. */
   readonly author: string;
   readonly sentAt: number;
-  /** Its current text, cut off some way after the first mark. */
+  /** The message's current text, truncated after the first highlight and some context. */
   readonly text: string;
   readonly marks: readonly HighlightRange[];
   /** Absent without a file. */

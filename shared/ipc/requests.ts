@@ -95,7 +95,7 @@ function inGroup<Fields extends v.ObjectEntries, Answer>(
 
 // An answer's type appears only as a type argument in the table, as in `orNull<FileState>`.
 /* oxlint-disable typescript/no-unnecessary-type-parameters */
-/** For requests without a result. */
+/** The fallback of a request without a result. */
 const done = (): null => null;
 const orNull = <Answer>(): Answer | null => null;
 const orNone = <Item>(): readonly Item[] => [];
@@ -105,7 +105,7 @@ const outcome = <Value>(why: string): Result<Value, PeerError> =>
 /** Like `outcome`, for a form, which shows the error at a field. */
 const formOutcome = <Value>(why: string): Result<Value, FormError> =>
   err({ field: null, code: 'NOT_READY', message: why });
-/** For answers that the renderer cannot do without: it shows the error and offers a retry. */
+/** The fallback for answers that the renderer cannot do without: it shows the error and offers a retry. */
 const orThrow = <Answer>(why: string): Answer => {
   throw new Error(why);
 };

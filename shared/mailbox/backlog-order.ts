@@ -14,7 +14,7 @@ export interface BacklogContext {
   readonly self: PeerKey;
   /** Wall clock, milliseconds since 1970. */
   readonly now: number;
-  /** For {@link orderBacklog}; without it every device is a person of its own. */
+  /** Maps a device to its person, for {@link orderBacklog}. By default every device is a person of its own. */
   readonly personOf?: (device: PeerKey) => PersonKey;
 }
 

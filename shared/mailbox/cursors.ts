@@ -17,9 +17,9 @@ export interface Watch {
   readonly relays: readonly string[];
   readonly authors: readonly string[];
   readonly tags: readonly string[];
-  /** Those of the tags under which strangers ask to join. */
+  /** The subset of the tags under which join requests are posted. */
   readonly invites: readonly string[];
-  /** The one among them under which this device waits for its welcome, from whichever clock. */
+  /** The tag under which this device waits for its welcome, whose timestamp may come from any clock. */
   readonly welcome: string | null;
 }
 
@@ -58,7 +58,7 @@ export class Cursors {
     for (const reading of this.#readings.values()) reading.syncedAt = null;
   }
 
-  /** From when on to ask for an author's or a tag's events. The relay counts as unread until {@link synced}. */
+  /** The time from which to request an author's or a tag's events. The relay counts as unread until {@link synced}. */
   ask(relay: string, key: string, wall: number): number {
     const reading = this.#reading(relay);
     reading.syncedAt = null;
@@ -74,7 +74,7 @@ export class Cursors {
   }
 
   served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
-    // Its author will return from such a time.
+    // A time far in the future must not move the cursor: the author's clock will be corrected.
     if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
     const { newest } = this.#reading(relay);
     newest.set(author, Math.max(createdAt, newest.get(author) ?? 0));
@@ -108,7 +108,7 @@ export class Cursors {
     );
   }
 
-  /** No relay has the rest of these letters, and their authors have long gone on. */
+  /** Drops incomplete letters whose missing fragments no relay has, and whose authors have posted much later ones. */
   #dropAbandoned(): void {
     const readings = [...this.#readings.values()];
     for (const { author, createdAt, id } of this.#held.values()) {

@@ -4,7 +4,7 @@ import { DAY_MS, type Deposit, HOUR_MS, type MailState, type Now, RETENTION_MS }
 
 /** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
 const LIFETIME_MS = RETENTION_MS - DAY_MS;
-/** How long a relay's word counts that it still has an event. */
+/** After this long, a relay is asked again whether it still has an event. */
 const CHECK_MS = HOUR_MS;
 /** The newest events whose further copies are noticed. */
 const EVENTS_MAX = 5_000;
@@ -29,7 +29,7 @@ export function isOnRelay({ createdAt, relay }: Deposit, wall: number): boolean 
 export class Deposits {
   readonly #state: MailState;
   readonly #events = new Map<string, Sighting>();
-  /** By relay and event: the monotonic time at which it was last served or asked for. */
+  /** When each event was last served or requested, by relay and event id. Monotonic. */
   readonly #checkedAt = new Map<string, Map<string, number>>();
 
   constructor(state: MailState) {
@@ -45,7 +45,7 @@ export class Deposits {
     this.#deposit(sighting);
   }
 
-  /** These events make up one letter. */
+  /** Records that the events `ids` make up one letter with these contents. */
   opened(ids: readonly string[], contents: Contents): void {
     const events = ids.map((id) => this.#sighting(id));
     for (const event of events) event.letter = { contents, events };

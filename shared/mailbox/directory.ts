@@ -27,16 +27,16 @@ export interface MailDevice extends MailKeys {
 
 /** The record of an admin's choice. */
 export interface RelayChange extends Pick<Message, 'author' | 'sentAt'> {
-  /** Null while it is pending. */
+  /** Null while the record is pending. */
   readonly seq: Seq | null;
-  /** A receipt with one of these as a head covers it: its own id, and those of its author's later pending records. */
+  /** The record's id, and those of its author's later pending records. A receipt with any of them as a head covers the record. */
   readonly ids: readonly MessageId[];
 }
 
 export interface ReplacedRelays {
   /** Empty if the mailbox was off, or if this list and all before it are given up. */
   readonly relays: readonly string[];
-  /** A device that has all of these has left it, and all before it. */
+  /** A device that has all these changes no longer reads this list of relays, or any earlier list. */
   readonly by: readonly RelayChange[];
 }
 
@@ -52,7 +52,7 @@ export class MailDirectory {
   /** In log order. */
   readonly #committed: Chosen[] = [];
   readonly #pending = new Map<MessageId, Chosen>();
-  /** Null after a withdrawal. */
+  /** Each device's published keys; null after a withdrawal. */
   readonly #devices = new Map<PeerKey, MailDevice | null>();
   /** The ids of the key records that were applied while pending. Applying one again would undo a later one. */
   readonly #appliedKeys = new Map<MessageId, MailDevice | null>();
@@ -66,7 +66,7 @@ export class MailDirectory {
     return this.#committed.length === 0 && this.#pending.size === 0;
   }
 
-  /** In log order. Returns whether anything may have changed. */
+  /** Call in log order. Returns whether the directory may have changed. */
   applyCommitted(entry: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const payload = this.#payloadOf(entry);
     if (payload?.kind === 'mailbox-key') {
@@ -136,7 +136,7 @@ export class MailDirectory {
     return newest.size > 0 ? [...newest.values()] : this.#committed.slice(-1);
   }
 
-  /** While several choices are pending, their union counts. */
+  /** The group's relays. While several choices are pending, this is their union. */
   relays(rights: Rights): readonly string[] {
     const all = this.#inEffect(rights).flatMap(({ relays }) => relays);
     return [...new Set(all)].slice(0, 2 * RELAYS_MAX);

@@ -7,7 +7,7 @@ import { bytesEqual, type ChainHash, type Entry, type Position } from '../protoc
 import type { CommitClaim } from '../record/mailbox.ts';
 import type { EntryRun } from './letter.ts';
 
-/** Beyond this the oldest entries are evicted; a refill brings them again. Bytes of bodies and overhead. */
+/** The buffer's capacity in bytes, overhead included. The oldest entries are evicted first; a refill fetches them again. */
 const BYTES_MAX = 16 * 1024 * 1024;
 const ENTRY_OVERHEAD = 256;
 const CLAIMS_MAX = 1_024;

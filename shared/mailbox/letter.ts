@@ -85,7 +85,7 @@ export interface Letter {
   readonly group: Uint8Array;
   readonly sender: Member;
   readonly sentAt: number;
-  /** By {@link recipientOf}. */
+  /** The devices that the letter is sealed for, as {@link recipientOf} numbers. */
   readonly recipients: readonly number[];
   readonly receipt: Receipt;
   readonly run: EntryRun | null;
@@ -94,7 +94,7 @@ export interface Letter {
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
   readonly welcome: Welcome | null;
-  /** Both are missing in the letters of older apps. `blobs` is written only after `push`. */
+  /** Letters of older apps have neither `push` nor `blobs`. `blobs` is written only after `push`. */
   readonly push?: PushSection;
   readonly blobs?: BlobSection;
 }

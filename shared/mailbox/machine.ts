@@ -39,9 +39,9 @@ import {
 } from './state.ts';
 import type { MailDelivery } from './status.ts';
 
-/** A receipt that lacks what was posted this long before it shows that its sender has missed that. */
+/** A device has missed a letter if its receipt, written this much later, still lacks the letter's records. */
 const MISSED_MS = 2 * DAY_MS;
-/** A device that has posted nothing for this long asks for what it lacks: that may have expired, and the others have stopped waiting. */
+/** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
 /** A join request shows that a welcome of this age has not arrived. A younger one may have crossed it. */
 const WELCOME_LOST_MS = DAY_MS;
@@ -72,7 +72,7 @@ export class MailMachine {
   readonly cursors: Cursors;
   readonly deliveries: Deliveries;
   readonly pacing = new Pacing();
-  /** The host keeps it current. */
+  /** The host updates this view whenever the group changes. */
   group: GroupView = {
     self: '',
     commit: 0,
@@ -118,7 +118,7 @@ export class MailMachine {
     else this.#noteRequest(device, relay, createdAt, now);
   }
 
-  /** Until a device is in, its only events are join requests. */
+  /** Records a join request. Until a device has joined, it posts no other events. */
   #noteRequest(device: Device, relay: string, createdAt: number, { wall }: Now): void {
     const known = this.#known(device);
     if (createdAt === known.askedAt) known.askedOn = [...new Set([...known.askedOn, relay])];
@@ -150,7 +150,7 @@ export class MailMachine {
     if (welcome === null) {
       this.#noteStored(letter, events, contents);
     } else {
-      // The others have seen to all that this device finds in its own welcome.
+      // The records in this device's own welcome are assumed to be posted for all other devices.
       const to = this.group.devices.map(({ member }) => recipientOf(member.key));
       this.#deposits.assume({ ...contents, to, isWelcome: false, runs: [[1, receipt.commit]] });
     }
@@ -214,7 +214,7 @@ export class MailMachine {
     }
   }
 
-  /** A member has posted a welcome for another device. Its word counts only as far as this peer's log reaches. */
+  /** A member has posted a welcome for another device. Its contents are trusted only as far as this peer's log reaches. */
   sawWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
     const commit = Math.min(letter.receipt.commit, this.group.commit);
@@ -250,7 +250,7 @@ export class MailMachine {
     this.#deposits.lost(relay, event);
   }
 
-  /** What to post now. It may be asked again before that is done. */
+  /** Decides what to post now. May be called again before that post is done. */
   plan(situation: Situation): Planning<Decision> {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);

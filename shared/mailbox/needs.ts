@@ -22,15 +22,16 @@ import {
 const WINDOW_ENTRIES = 2_048;
 /** A device that lacks more entries than this needs a connection for them. */
 export const REFILL_ENTRIES_MAX = 10_000;
-/** What has expired is posted again for a device that was heard within this time. Otherwise its next letter brings that about. */
+/** Expired mail is reposted only for devices heard within this window. Other devices get it after their next letter. */
 const PATIENCE_MS = 2 * RETENTION_MS;
 
 /**
+ * What must be posted for one record:
  * - `held`: no absent device lacks it.
- * - `stored`: each that lacks it can fetch it, or has been silent for too long.
+ * - `stored`: each device that lacks it can fetch it, or has been silent for too long.
  * - `fresh`: it was never posted.
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
- * - `short`: a copy on one of `relays` is missing. It `isDuty` if this peer has written or posted the record.
+ * - `short`: a copy on one of `relays` is missing. `isDuty`: this peer has written or posted the record.
  */
 export type Need =
   | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
@@ -42,15 +43,15 @@ interface Reader {
   readonly relays: readonly string[];
   readonly known: Correspondent;
   readonly recipient: number;
-  /** The deposits that were sealed for it, also those that are gone. */
+  /** The deposits that were sealed for the device, including expired and lost ones. */
   readonly offered: ReadonlySet<Deposit>;
-  /** Those that it would get at a visit now. */
+  /** The deposits that the device would get if it read its relays now. */
   readonly fetchable: ReadonlySet<Deposit>;
-  /** Those, and live welcomes and letters of this peer, which posting again would not improve. */
+  /** The deposits that need no repost: `fetchable`, plus live welcomes and this peer's live letters. */
   readonly served: ReadonlySet<Deposit>;
-  /** This peer has heard from it within {@link PATIENCE_MS}, … */
+  /** This peer has heard from the device within {@link PATIENCE_MS}. */
   readonly isAwaited: boolean;
-  /** … or its keys are that new, which is enough for what this peer has posted itself. */
+  /** The device was heard, or its keys were published, within {@link PATIENCE_MS}. This peer then reposts its own letters. */
   readonly isRecent: boolean;
   /** The lists of relays on which to post its welcome, the best first. Empty if it needs none. */
   readonly welcomeLists: readonly (readonly string[])[];
@@ -73,7 +74,7 @@ function knowsSender(reader: Device, known: Correspondent, sender: Device): bool
   );
 }
 
-/** An older app has no use for one. */
+/** Whether a device still needs this push subscription. False if its letters have no push section: its app can't use it. */
 export function lacksSubscription(
   { letterAt, push }: Correspondent,
   subscription: SignedSubscription,
@@ -90,7 +91,7 @@ export class Needs {
   /** The group's devices, by `recipientOf`. Nobody reads the letters of any other. */
   readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
-  /** By relay. */
+  /** Each relay's address: see `GroupView.addressOf`. */
   readonly #addresses: ReadonlyMap<string | null, string>;
   readonly #readers: readonly Reader[];
 
@@ -156,7 +157,8 @@ export class Needs {
     live: readonly Deposit[],
     wall: number,
   ): Deposit[] {
-    // It takes anybody's welcome only until it is in. After an older request, its first letter may have expired unseen.
+    // A device accepts a welcome from an unknown sender only while joining. If its request is old, it may have joined, and its first
+    // letter expired unseen.
     const isWaiting = !known.isIn && wall - known.askedAt < CLOCK_ERROR_MS;
     let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));
     for (;;) {
@@ -238,7 +240,7 @@ export class Needs {
     return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
   }
 
-  /** From {@link firstSeq} to the commit index. */
+  /** The need of each entry from {@link firstSeq} to the commit index. */
   ofEntries(): readonly Need[] {
     const [first, { commit }] = [this.firstSeq, this.#group];
     const own = new Set(this.#state.own.map(({ seq }) => seq));

@@ -1,11 +1,11 @@
 /** When something that is due gets posted. All times are monotonic. */
 import { HOUR_MS } from './state.ts';
 
-/** Records that are written within this time share a letter, … */
+/** Records that are written within this time share a letter. */
 const BATCH_MS = 1_500;
-/** … and after a letter the next one waits this long, unless more was due than had room. */
+/** The least time between two letters with records, unless the first letter was full. */
 const PAUSE_MS = 3_000;
-/** For this long after another device's text by mail, its user waits for the answer: there is no pause, and a short batch. */
+/** For this long after a text arrives by mail, its author probably awaits an answer: letters skip the pause and use a short batch. */
 const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */

@@ -31,7 +31,7 @@ const REPEATS_MAX = 64;
 
 export interface RelayView {
   readonly url: string;
-  /** `out`: it can't be reached. */
+  /** `out` means that the relay is unreachable. */
   readonly state: 'read' | 'unread' | 'out';
   readonly tokens: number;
 }
@@ -48,16 +48,16 @@ export interface Situation {
   /** See `Receipt.readTo`. */
   readonly readTo: Seq;
   readonly hasQuorum: boolean;
-  /** It has the history. */
+  /** This peer has the history that a welcome needs. */
   readonly canWelcome: boolean;
-  /** It posts for the peers that it is connected to. */
+  /** This peer posts on behalf of the peers connected to it. */
   readonly isPoster: boolean;
   readonly ringDuty: RingDuty;
-  /** Its blob section has an offer or a request that the others wait for. */
+  /** This peer's blob section has an offer or a request that other devices wait for. */
   readonly hasBlobNews: boolean;
-  /** It is about to stop, so nothing waits. */
+  /** This peer is about to stop, so delays are skipped. */
   readonly isFlushing: boolean;
-  /** Those of `MailMachine.relays`. */
+  /** The state of each relay in `MailMachine.relays`. */
   readonly relays: readonly RelayView[];
   readonly space: Space;
 }
@@ -73,7 +73,7 @@ export type Decision = Job | { readonly kind: 'wait'; readonly until: number };
 /** Yields a seq, and is resumed with the committed entries from there on: at least one, and as many as are cheap to read. */
 export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
 
-/** How long this device leaves a need that all see to the devices before it. */
+/** This device's delay before work that any device could do, so that devices act in turn. */
 export function turnMsOf({ devices, self }: GroupView): number {
   const index = devices.findIndex(({ member }) => member.key === self);
   return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
@@ -196,7 +196,7 @@ export class Planner {
     return { kind: 'records', task: 'repair', selection, relays: group.relays };
   }
 
-  /** Only for a relay that can take it now: a post that waits would hold up the texts. */
+  /** Plans a missing copy, but only on a relay that can take it now: a waiting post would hold up the texts. */
   *#copy(): Planning<Job | null> {
     const { now, relays } = this.#situation;
     const short = [...this.#messages, ...this.#entries].filter((need) => need.kind === 'short');

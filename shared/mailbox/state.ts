@@ -8,7 +8,7 @@ export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
 /** Relays keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
-/** An event goes to this many addresses, and *left for* takes as many. */
+/** An event is posted to this many relay addresses. A message is *left for* a member once that many serve it. */
 export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */
 export const CLOCK_ERROR_MS = 7 * DAY_MS;
@@ -28,16 +28,16 @@ export interface GroupView {
   readonly self: PeerKey;
   /** This peer's commit index. */
   readonly commit: Seq;
-  /** In the directory's order, this one included. */
+  /** All devices, including this peer, in the directory's order. */
   readonly devices: readonly Device[];
-  /** Those that only mail reaches now. */
+  /** The devices that only mail reaches now. */
   readonly absent: readonly Device[];
   readonly relays: readonly string[];
   /** Oldest first. */
   readonly replaced: readonly ReplacedRelays[];
   /** The time of a member's invite. Its link names the relays of that time, or later ones. */
   readonly invitedAt: (member: PeerKey) => number;
-  /** The same for the oldest open invite; Infinity if there is none. */
+  /** The time of the oldest open invite; Infinity if there is none. */
   readonly oldestInviteAt: number;
   /** Relays with one address fail together, so they hold one copy. */
   readonly addressOf: (relay: string) => string;
@@ -53,25 +53,25 @@ export interface Correspondent {
   heads: readonly Head[];
   /** The devices whose letters it fetches, by `recipientOf`. */
   knows: readonly number[];
-  /** When it last reported a gap; 0 if never. */
+  /** When the device last reported a gap; 0 if never. */
   refillAt: number;
-  /** It has missed what it still lacks of the letters up to this letter time. */
+  /** The device will not fetch letters up to this letter time any more, so records that it lacks from them need a repair. */
   missedUpTo: number;
-  /** When this peer last learnt that it is in use, on this peer's clock; 0 if never. */
+  /** When this peer last saw activity of the device, on this peer's clock; 0 if never. */
   heardAt: number;
   /** The time of its newest join request, on its own clock. */
   askedAt: number;
   /** The relays that have served that request. Its link may name relays that this peer lacks, so only these are sure to be read. */
   askedOn: readonly string[];
-  /** It has connected or posted a letter, so it needs no welcome. */
+  /** The device has connected or posted a letter, so it needs no welcome. */
   isIn: boolean;
-  /** From its newest letter. Null before the first one, and for an older app. */
+  /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
   push: Pick<PushSection, 'canRing' | 'held'> | null;
 }
 
 /** Records that one relay stores for a set of devices. Envelopes of one day that agree in all else share a deposit. */
 export interface Deposit {
-  /** Null once it is gone: then it only shows that these devices had their chance. */
+  /** Null once no relay has the deposit. It then only shows that the records were once posted for these devices. */
   relay: string | null;
   /** The id and the time of its oldest event, which expires first. */
   event: string;
@@ -90,7 +90,7 @@ export interface Deposit {
 
 /** How far one relay has been read. Authors and tags are named by their first digits. */
 export interface Cursor {
-  /** When it was read for `keys`, on this peer's clock. */
+  /** When the relay was last read for `keys`, on this peer's clock. */
   readonly at: number;
   readonly keys: readonly string[];
   /** When the join requests were last read from their beginning. */
@@ -105,7 +105,7 @@ export interface OwnRecord {
   /** False for a record that the app writes for its own bookkeeping. */
   readonly isContent: boolean;
   seq: Seq | null;
-  /** By `recipientOf`. */
+  /** The devices that have acknowledged the record, as `recipientOf` numbers. */
   deliveredTo: readonly number[];
 }
 
@@ -121,7 +121,7 @@ export interface MailState {
   /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
   subscriptions: Record<PeerKey, SignedSubscription>;
   readonly ring: RingState;
-  /** By relay. */
+  /** Keyed by relay URL. */
   cursors: Record<string, Cursor>;
   readonly members: Record<PeerKey, Correspondent>;
   deposits: Deposit[];

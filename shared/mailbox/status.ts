@@ -71,7 +71,7 @@ export interface MailDelivery {
   readonly message: string;
   /** Two relays serve an envelope with the message that these absent members can open. Excludes `deliveredTo`. */
   readonly leftFor: readonly string[];
-  /** These members' receipts or heartbeats show that they have stored it. */
+  /** The members whose receipts or heartbeats show that they have stored the message. */
   readonly deliveredTo: readonly string[];
 }
 

@@ -15,7 +15,7 @@ export class PushDirectory {
     this.#isSigned = isSigned;
   }
 
-  /** By author, whether or not that is still a member. */
+  /** Each author's current subscription, including those of former members. */
   get all(): ReadonlyMap<PeerKey, SealedSubscription> {
     return this.#current;
   }

@@ -8,7 +8,7 @@ import type { Subscription } from './subscription.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;
-/** In UTF-16 units. JSON takes at most six bytes for one, so with the subscription's limits a payload always fits. */
+/** Lengths in UTF-16 units. A unit takes at most six bytes in JSON, so with the subscription's limits a payload always fits. */
 const NAME_LENGTH = 64;
 const PREVIEW_LENGTH = 200;
 
@@ -16,7 +16,7 @@ export interface PushedMessage {
   readonly groupName: string;
   readonly author: string;
   readonly text: string;
-  /** Such as “12 new messages”; a line above the preview. */
+  /** A line above the preview, such as “12 new messages”. */
   readonly summary?: string | undefined;
   /** A direct chat has no name, and goes by the author's. */
   readonly isDirect?: boolean;
@@ -46,7 +46,7 @@ export function payloadOfRing(
   );
 }
 
-/** By the subscription for the group that both people are in. Without previews it names nobody. */
+/** The push about a direct chat, sent through the subscription of a group that both people are in. With previews off it has no name. */
 export function directPush(
   subscription: Subscription,
   author: string,

@@ -11,7 +11,10 @@ import { ClaimLedger, TEXTS_MAX } from './claim-ledger.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
 
-/** After a ring, only mentions ring that device for this long. Other texts wait for the next ring, or for as long a silence. */
+/**
+ * After a ring, only mentions ring that device for this long. Other texts wait for the next ring, or until no text has come
+ * for this long.
+ */
 const QUIET_MS = 30_000;
 /** A page that stays connected for this long has the text. One that has just been frozen looks connected for a while. */
 const CONNECTED_MS = 15_000;
@@ -34,10 +37,10 @@ export type DirectNews = { readonly chat: string } & (
 
 /** A reason to ring. All but texts are for one device, and count as mentions. */
 export type Alert = {
-  /** Of the record that it is about; null if there is none that the device could have. */
+  /** The id of the record that caused the alert; null if there is no record that the device could have. */
   readonly id: MessageId | null;
   readonly author: PeerKey;
-  /** False once it is deleted or otherwise void. Asked last, since it may verify a signature. */
+  /** False once the record is deleted or otherwise void. Checked last, since it may verify a signature. */
   readonly isValid: () => boolean;
 } & (
   | {
@@ -46,7 +49,7 @@ export type Alert = {
       readonly sentAt: number;
       readonly topic: TopicId;
       text: string;
-      /** Whom it mentions or replies to; null stands for everybody. */
+      /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
     }
   | { readonly kind: 'direct'; readonly news: DirectNews }
@@ -60,7 +63,10 @@ export interface PushSubscriber {
   readonly key: PeerKey;
   readonly person: PersonKey;
   readonly subscription: Subscription;
-  /** Only computers have the subscription of a page that is older, or that a member serves. They elect one of them, which rings regardless of claims. */
+  /**
+   * Which peer rings the device. If its page is an older version or is served by a member, only computers have the
+   * subscription. They elect one computer, which rings regardless of claims.
+   */
   readonly rungBy: 'claimant' | 'this-computer' | 'another-computer';
   readonly isConnected: boolean;
   /** Another device of the person is online. */
@@ -87,7 +93,7 @@ interface Batch {
   readonly firstAt: number;
   readonly lastAt: number;
   readonly notBefore: number;
-  /** Each came within {@link QUIET_MS} of a ring. */
+  /** Every alert of the batch came within {@link QUIET_MS} of a ring. */
   readonly isThrottled: boolean;
   readonly failures: number;
 }
@@ -121,7 +127,7 @@ export class Ringer {
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
   readonly #sent = new WeakSet<Alert>();
-  /** By `recipientOf`: when any peer last rang the device. */
+  /** When any peer last rang each device, keyed by `recipientOf`. */
   readonly #rungAt = new Map<number, number>();
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
@@ -215,7 +221,7 @@ export class Ringer {
     };
   }
 
-  /** For an alert that no other peer knows of, and that therefore needs no claim in a letter. */
+  /** Queues an alert that no other peer knows of, and that therefore needs no claim in a letter. */
   add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
   }

@@ -16,11 +16,11 @@ const FRAMING_BYTES = 32 + 8 + 2 + 64;
 /** A device's push subscription, which any member may pass on. It holds a private key, so it only travels sealed. */
 export interface SignedSubscription {
   readonly owner: PeerKey;
-  /** The highest one wins. */
+  /** The subscription with the highest version wins. */
   readonly version: number;
   /** The JSON of `encodeSubscription`; empty for a withdrawal. */
   readonly content: string;
-  /** The owner's, over {@link subscriptionSignedBytes}; hex. */
+  /** The owner's signature over {@link subscriptionSignedBytes}; hex. */
   readonly signature: string;
 }
 

@@ -1,6 +1,6 @@
 /** The allow-list of push services. An endpoint is untrusted input, for a computer and for the forwarder. */
 
-/** Those of Chromium (also outside its stable channel), Firefox, Safari and Edge. Tokens are opaque, and so is Apple's whole path. */
+/** The push endpoints of Chromium (all channels), Firefox, Safari and Edge. Tokens are opaque, and so is Apple's whole path. */
 const ENDPOINTS = [
   /^https:\/\/(?:fcm\.googleapis|jmt\d+\.google)\.com\/(?:preprod\/)?(?:fcm\/send|wp)\/./,
   /^https:\/\/updates\.push\.services\.mozilla\.com\/wpush\/./,
@@ -8,7 +8,7 @@ const ENDPOINTS = [
   /^https:\/\/(?:[a-z0-9-]+\.)+notify\.windows\.com\/(?:w\/?)?\?./,
 ];
 
-/** Null unless it is an HTTP(S) URL without credentials. */
+/** Null unless `url` is an HTTP(S) URL without credentials. */
 export function originOf(url: string): string | null {
   return /^https?:\/\/[^/\\?#@]+(?=[/?#]|$)/.exec(url)?.[0] ?? null;
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { PeerKey } from '../model.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 
-/** So many muted topics fit an envelope. */
+/** The most muted topics in a subscription, so that it fits an envelope. */
 export const MUTED_MAX = 100;
 
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
@@ -43,12 +43,12 @@ const subscription = v.object({
 export type PushTarget = v.InferOutput<typeof target>;
 export type Subscription = v.InferOutput<typeof subscription>;
 
-/** It names its subscriber, so that another member cannot publish a copy of the envelope as its own. */
+/** The encoding names the subscriber, so that another member cannot publish a copy of the envelope as its own. */
 export function encodeSubscription(value: Subscription, subscriber: PeerKey): Uint8Array {
   return encodeUtf8(JSON.stringify({ ...value, subscriber }));
 }
 
-/** Null if it is malformed, or not the author's. */
+/** Null if the bytes are malformed, or name a subscriber other than `author`. */
 export function decodeSubscription(bytes: Uint8Array, author: PeerKey): Subscription | null {
   try {
     const json = JSON.parse(decodeUtf8(bytes) ?? '') as { readonly subscriber?: unknown };

@@ -27,9 +27,9 @@ export const PUSH_HEADERS = {
 export type PushStatus = number | 'forbidden' | 'unreachable';
 
 export interface PushReply {
-  /** One for each push. */
+  /** One status for each push of the request. */
   readonly statuses: readonly PushStatus[];
-  /** From a Date header, milliseconds since 1970. A sender with a wrong clock needs it to sign. */
+  /** The response's Date header, milliseconds since 1970. A sender with a wrong clock signs with this time. */
   readonly serverTime: number | null;
 }
 

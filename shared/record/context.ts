@@ -47,7 +47,8 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
 
 /** A later record with the same slot replaces an earlier one. Null for a record that is left out. */
 export function contextSlotOf(record: Message, use: ContextUse): string | null {
-  // Of the invites only a device's are needed: an admission with a recovery invite needs its record once its maker is retired.
+  // Ordinary invites are skipped. Device invites are kept: validating a recovery admission needs the invite's record once its maker
+  // is retired.
   if (!isControlRecord(record.body) || record.body[0] === INVITE) return null;
   const { kind } = payloadOf(record.body);
   if (NEEDED_IN[kind] !== 'both' && NEEDED_IN[kind] !== use) return null;

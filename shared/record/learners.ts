@@ -16,8 +16,8 @@ type Rights = Pick<
 type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
 
 /**
- * Who is a learner, and whether learners are forbidden. A member says so about itself. Its admitter may say it too, but
- * only in the record right after the admission, and only until the member has spoken.
+ * Tracks which members are learners, and whether learners are forbidden. A member declares its own status. Its admitter may
+ * declare it too, but only in the record right after the admission, and the member's own record overrides that.
  */
 export class LearnerDirectory {
   readonly #isSigned: IsSigned;

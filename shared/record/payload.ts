@@ -196,7 +196,8 @@ export type Payload =
   /** A message that this version cannot decode. */
   | { readonly kind: 'unknown' }
   /**
-   * An amendment or control record that is ignored: its type is unknown to this version, or its signature is invalid.
+   * An amendment or control record that the view ignores: unknown, malformed, erased, badly signed, or decoded elsewhere
+   * (such as NOTE, PUSH, DIRECT and ALIAS).
    */
   | { readonly kind: 'void' };
 

@@ -27,7 +27,7 @@ export function encodeSealedSubscription(sealed: SealedSubscription | null): Uin
   return w.take();
 }
 
-/** Null for a withdrawal. A malformed record counts as one. */
+/** Null for a withdrawal. A malformed record counts as a withdrawal. */
 export function decodeSealedSubscription(content: Uint8Array): SealedSubscription | null {
   const r = new ByteReader(content);
   const fingerprint = r.key();

@@ -111,11 +111,11 @@ export const RETIREMENT = 88;
 export const OWN_DELETION = 89;
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
 export const DIRECT = 92;
-/** In a direct chat, proves who one of the two is in another group. */
+/** In a direct chat, proves who one of its two persons is in another group. */
 export const ALIAS = 93;
 /** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
 export const GROUP_INFO = 94;
-/** The same by an admin, which also counts where the group info is restricted to admins. */
+/** An admin's change to the group info, which also counts where changes are restricted to admins. */
 export const ADMIN_GROUP_INFO = 95;
 /** Sets or removes the author's picture. */
 export const MEMBER_PICTURE = 96;
@@ -162,7 +162,7 @@ const digestInput = new Uint8Array(73 + DIGEST_BYTES);
 const digestInputView = new DataView(digestInput.buffer);
 /** The last field of `digestInput`, so that the content digest is written in place. */
 const contentHash = digestInput.subarray(73);
-/** For {@link digestOf}. */
+/** A buffer that {@link digestOf} reuses. */
 const lastDigest = new Uint8Array(DIGEST_BYTES);
 
 /** A record before it is signed. */
@@ -384,7 +384,7 @@ function writeTime(bytes: Uint8Array, at: number, time: number): void {
   bytes[at + 5] = time;
 }
 
-/** For {@link recordId}. */
+/** A buffer that {@link recordId} reuses. */
 const idBytes = new Uint8Array(UUID_BYTES);
 
 /** A record's id: a UUIDv7 of its timestamp, with the random bits taken from its digest. */

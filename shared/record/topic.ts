@@ -26,7 +26,7 @@ export interface Filing {
 /** Moves a message to another topic. */
 export interface Move {
   readonly message: MessageId;
-  /** Null for none. */
+  /** Null takes the message out of its topic. */
   readonly topic: TopicId | null;
 }
 
@@ -36,7 +36,7 @@ export type TopicAction = { readonly topic: TopicId } & (
   | { readonly verb: 'close' | 'reopen' }
 );
 
-/** The filing of each author whose latest record is one. Plain data, so that it can be persisted. */
+/** Each author's latest record, if that record is a filing. Plain data, so that it can be persisted. */
 export type Filings = Record<PersonKey, Filing & { readonly id: MessageId }>;
 
 /** A record as {@link topicOf} needs it. */

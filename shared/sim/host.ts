@@ -37,7 +37,7 @@ export type HostState =
   /** The process is suspended; its clock keeps running. */
   | 'paused'
   | 'down'
-  /** It left the group and closed. */
+  /** The host left the group and closed. */
   | 'left'
   /** Other peers rightly refused the process: it is illegitimate, or was removed. */
   | 'refused';
@@ -47,11 +47,11 @@ export type FolderKind =
   | 'own'
   /** An old copy of its own. */
   | 'old'
-  /** None: a new key under the same id. */
+  /** An empty folder: a new key under the same id. */
   | 'empty'
   /** A copy of another machine's that is up. */
   | 'copied'
-  /** None: the process has moved to another host, under another id. */
+  /** No folder: the process has moved to another host, under another id. */
   | 'moved'
   /** Its own, with a corrupted history; the host no longer participates. */
   | 'spoilt';

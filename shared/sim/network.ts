@@ -34,7 +34,6 @@ export interface NetworkBehaviour {
   readonly spacingMs: number;
 }
 
-/** As on a real network. */
 const REAL_HABITS: NetworkBehaviour = {
   burstMax: 8,
   timeoutMs: [100, 900],

@@ -21,7 +21,7 @@ export interface LogSnapshot {
 
 /** A message that has no number yet. */
 export interface TracedPendingMessage extends TracedMessage {
-  /** Its position in the provisional order. */
+  /** The message's position in the provisional order. */
   readonly place: number | null;
   /** The write that will persist it; null once it is persisted. */
   readonly write: number | null;

@@ -49,7 +49,6 @@ const NEVER: IsSigned = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false };
 
-/** Before the first entry. */
 export const EMPTY_VIEW: ViewState = {
   seq: 0,
   places: 0,

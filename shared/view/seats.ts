@@ -74,11 +74,11 @@ export function isFull({ options }: List): boolean {
 
 /** A notification about a list for one person. */
 export type ListNotification =
-  /** All seats of their own list are taken now. */
+  /** All seats of the person's own list are taken now. */
   | { readonly kind: 'full' }
-  /** They have moved from the waiting list to a seat of this option. */
+  /** The person has moved from the waiting list to a seat of this option. */
   | { readonly kind: 'seated'; readonly label: string }
-  /** They are the first of a queue now. */
+  /** The person is now first in a queue. */
   | { readonly kind: 'next' };
 
 /** The notification for `self` when a list changes; null if there is none. */

@@ -25,7 +25,7 @@ interface Refusal {
 
 /** Room for the longest endpoint, token and body in every push. */
 export const REQUEST_BYTES_MAX = PUSHES_MAX * 12_000;
-/** For reading the request, and again for the push services' answers. */
+/** The timeout for reading the request, and again for the push services' answers. */
 const TIMEOUT_MS = 10_000;
 
 const text = v.string('must be a string');
@@ -71,7 +71,7 @@ function replyHeaders(): Record<string, string> {
   return {
     allow: 'POST',
     'access-control-allow-origin': '*',
-    // For a sender whose clock is wrong.
+    // A sender whose clock is wrong needs the server's date.
     'access-control-expose-headers': 'date',
     date: new Date().toUTCString(),
   };

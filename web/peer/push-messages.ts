@@ -3,7 +3,7 @@ import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { PushTarget } from '../../shared/push/subscription.ts';
 
-/** From the page. `target` is null while it has no subscription; `page` is its address. */
+/** Sent by the page. `target` is null while the page has no subscription; `page` is its address. */
 export interface PushTargetMessage {
   readonly kind: 'push-target';
   readonly target: PushTarget | null;
@@ -12,7 +12,7 @@ export interface PushTargetMessage {
   readonly isAllowed: boolean;
 }
 
-/** From the worker. */
+/** Sent by the worker to the page. */
 export type NotificationNews =
   | {
       readonly kind: 'notify';

@@ -42,7 +42,7 @@ export const INSPECTOR_URL = `${PAGE_ORIGIN}/inspector.html`;
 /** The renderer's only worker: the HEIC decoder. */
 const HEIC_WORKER_URL = `${PAGE_ORIGIN}/heic-worker.js`;
 
-/** That worker alone may compile WebAssembly. It loads nothing and connects to nothing. */
+/** Only the HEIC worker may compile WebAssembly. It loads nothing and connects to nothing. */
 const HEIC_WORKER_POLICY = "default-src 'none'; script-src 'wasm-unsafe-eval'";
 
 /** The page loads only its own bundle and attachments. It makes no connections and cannot use `eval`. */

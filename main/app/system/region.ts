@@ -3,7 +3,7 @@ import { app } from 'electron';
 
 /** A locale such as `de-DE`. */
 export function systemRegion(): string {
-  // Linux sets it in environment variables that Electron ignores.
+  // Linux sets the region in environment variables that Electron ignores.
   return regionIn(process.env) ?? localeOf(app.getSystemLocale()) ?? app.getLocale();
 }
 

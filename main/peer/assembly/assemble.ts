@@ -1,5 +1,5 @@
 /**
- * The composition root of one peer. Components are created in dependency order, and each calls only those above it. What flows
+ * The composition root of one peer. Components are created in dependency order, and each calls only earlier ones. What flows
  * back goes through handlers, which are not called before the assembly is complete.
  */
 import { pushTransport } from '#platform/push';

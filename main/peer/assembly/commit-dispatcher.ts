@@ -129,7 +129,7 @@ export class CommitDispatcher {
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
       for (const entry of entries) members.applyVoters(entry);
     }
-    // Before the control records: a deletion among them may have left an edit behind.
+    // Edits are replayed before the control records, because a deletion among those may have left an edit behind.
     for await (const edits of history.all({ editsBy: group.self }, commitIndex)) {
       for (const edit of edits) additions.track(edit);
     }

@@ -98,7 +98,7 @@ export class Startup {
     }
     const isFounder = this.#isFounder();
     if (isFounder) await group.create(this.#deps.options.isChat === true);
-    // Before listening: admission control needs the roster.
+    // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await dispatcher.replay(durable);
     if (lifecycle.isOver) return ok(null);
     if (members.departed.has(group.self) && options.staysReadable !== true)
@@ -107,7 +107,7 @@ export class Startup {
     if (!listening.ok) return listening;
     await metadata.update({ port: must(network.listening, 'it listens').port });
     this.#awaitsMail = await this.#deps.mailbox.open();
-    // In the background: there may be thousands of files, and no message depends on them.
+    // Files load in the background: there may be thousands, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));
     const { current } = group;
     if (current === null) {

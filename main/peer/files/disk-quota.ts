@@ -32,7 +32,7 @@ export interface QuotaTenant {
 /** A request for space. */
 export interface QuotaRequest {
   readonly size: number;
-  /** Only files last used before this time are evicted for it; milliseconds since 1970. */
+  /** Only files last used before this time may be evicted to make room; milliseconds since 1970. */
   readonly usedAt: number;
 }
 

@@ -31,7 +31,7 @@ const SLOW_MS = 5_000;
 /** Backpressure: no new chunk is requested while this many are queued for the disk. */
 const UNSTORED_MAX = 8;
 
-/** With less of the window free, no request is sent. */
+/** No request is sent while fewer bytes of the flow window are free. */
 const PART_BYTES_MIN = 2 * 1024;
 
 /** A chunk, or the manifest, being requested from one peer. */

@@ -53,7 +53,7 @@ export class FileIndex {
     return this.#files;
   }
 
-  /** By message, in the order of arrival. The pictures of the group and its members are not among them. */
+  /** The attachments by message, in order of arrival. Excludes the pictures of the group and its members. */
   get sent(): ReadonlyMap<MessageId, SentFile> {
     return this.#sent;
   }

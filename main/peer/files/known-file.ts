@@ -18,7 +18,7 @@ export class KnownFile {
   isAskedFor = false;
   /** The time of its newest record, milliseconds since 1970. */
   sentAt = 0;
-  /** When it was last used or sent, milliseconds since 1970. */
+  /** When the file was last used or sent, milliseconds since 1970. */
   usedAt = 0;
   /** When the user last viewed or requested it in this run. */
   lookedAt = 0;

@@ -17,7 +17,7 @@ export interface InfoDirectoryDeps {
 export class InfoDirectory {
   readonly info: GroupInfo;
   readonly #deps: InfoDirectoryDeps;
-  /** Null after a change of the roster. */
+  /** A cache; null after a change of the roster. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
   /** The current members who have a picture. */

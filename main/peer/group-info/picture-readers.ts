@@ -10,10 +10,10 @@ import { BLOB_FOLDER } from '../files/file-sharing.ts';
 import { readChunkAt } from '../files/integrity.ts';
 import { sha256 } from '../keys/identity.ts';
 
-/** By person, null being the group. A reader resolves with null if the file is not on this disk. */
+/** A picture reader for each person, and under null for the group. A reader resolves with null if the file is not on this disk. */
 export type PictureReaders = ReadonlyMap<PersonKey | null, () => Promise<Uint8Array | null>>;
 
-/** From a running peer. */
+/** Readers for the pictures of a running peer. */
 export function pictureReadersOf(
   status: Pick<PeerStatus, 'members' | 'picture'>,
   whole: (message: string) => CompleteFile | null,
@@ -28,7 +28,7 @@ export function pictureReadersOf(
   return readers;
 }
 
-/** From a data folder, which a running peer may hold. A picture has one chunk. */
+/** Reads a picture (always one chunk) from a data folder, even while a peer has the folder open. */
 export async function readStoredPicture(
   data: string,
   { digest, size }: PictureFile,

@@ -31,11 +31,11 @@ export interface NotifiableMessage {
   readonly author: string;
   readonly by: PersonKey;
   readonly text: string;
-  /** It mentions the user or replies to one of their messages. */
+  /** The message mentions the user or replies to one of their messages. */
   readonly isMention: boolean;
-  /** It was sent while this peer was offline or partitioned. */
+  /** The message was sent while this peer was offline or partitioned. */
   readonly isMissed: boolean;
-  /** It belongs to a topic other than the one selected in its group. */
+  /** The message belongs to a topic other than the one selected in its group. */
   readonly isInOtherTopic?: boolean;
   /** Another of the user's devices is online in its group. */
   readonly hasOtherDeviceOnline?: boolean;
@@ -49,7 +49,7 @@ export interface DesktopNotification {
   readonly group: GroupRef;
   /** The message that a click jumps to; null unless there is exactly one. */
   readonly message: MessageId | null;
-  /** It summarises the missed messages of all groups. */
+  /** The notification summarises the missed messages of all groups. */
   readonly isSummary: boolean;
 }
 

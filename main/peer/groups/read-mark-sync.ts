@@ -17,7 +17,7 @@ import type { ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncOptions {
   readonly lastStatus: () => PeerStatus | null;
-  /** For entries that become final before the first status event. */
+  /** Gets the status for entries that become final before the first status event. */
   readonly pollStatus: () => PeerStatus | undefined;
   readonly readTo: () => Seq;
   readonly send: (seq: Seq, to: PeerId) => void;

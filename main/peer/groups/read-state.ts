@@ -24,7 +24,7 @@ export interface ReadStateOptions {
   readonly onRead: () => void;
 }
 
-/** For each key the higher mark. Message ids are ordered by their authors' times. */
+/** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
 function highest<Mark extends Seq | MessageId>(
   known: Readonly<Record<string, Mark>>,
   others: Readonly<Record<string, Mark>> = {},

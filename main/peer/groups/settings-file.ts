@@ -42,7 +42,7 @@ export interface LoadedSettings {
   readonly content: SettingsContent;
   /** No app has used this data root. */
   readonly isNew: boolean;
-  /** One for each damaged file. */
+  /** One warning for each damaged file. */
   readonly warnings: readonly PeerError[];
 }
 

@@ -23,7 +23,7 @@ export type StoredJoin = Stored<typeof joinSchema>;
 
 /** Another member's state when last online. */
 export interface LastKnownMember extends LastSeen {
-  /** Their read receipt; 0 if they send none. */
+  /** The person's read receipt; 0 if they send none. */
   readonly readTo: Seq;
 }
 
@@ -104,7 +104,7 @@ export const groupSchema = v.object({
   relaysCheckedAt: v.optional(number),
   /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),
-  /** Its log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
+  /** This peer's log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   diverged: v.boolean(),
 });
 

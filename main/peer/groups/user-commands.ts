@@ -58,7 +58,7 @@ export class UserCommands implements UserCommandAnswers {
   getInvites(): Answer<'getInvites'> {
     const now = Date.now();
     const { peer } = this.#options;
-    // During its grace an invite can still be revoked, but is no longer offered for sharing.
+    // With a mailbox, an expired invite still admits for a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
     return peer.last.membership
       .invites()
@@ -148,6 +148,7 @@ export class UserCommands implements UserCommandAnswers {
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, group, peer } = this.#options;
+    // A dummy search: only `isComplete` matters.
     const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
     const status = peer.status();

@@ -36,7 +36,7 @@ export interface GroupFork extends ForkPoint {
   readonly hash: Uint8Array;
   /** The group's earlier ids, oldest first. Members who were offline still knock with these. */
   readonly former: readonly FormerGroupId[];
-  /** By the member who forked, over all other fields. */
+  /** The forking member's signature over all other fields. */
   readonly signature: Uint8Array;
 }
 

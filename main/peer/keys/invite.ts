@@ -143,7 +143,7 @@ export interface SeedCandidate {
   readonly id: PeerId;
   /** `host:port`; several are separated by commas. */
   readonly address: string;
-  /** It is reachable now. */
+  /** The member is reachable now. */
   readonly up: boolean;
 }
 

@@ -26,12 +26,12 @@ const upload = v.object({
 
 /** Another device, by its newest letter. */
 const device = v.object({
-  /** Null until a letter shows whether its app knows sealed blobs. */
+  /** Whether the device's app supports sealed blobs; null until one of its letters shows that. */
   isAble: v.nullable(v.boolean()),
   has: v.array(count),
   wants: counts,
   wantedAt: count,
-  /** It lacks more history than letters should carry. */
+  /** The device lacks more history than letters should carry. */
   isBehind: v.boolean(),
   /** Any member's history offer that it has yet to try, with the time of that letter. */
   openOffer: v.nullable(v.object({ id: count, sentAt: count })),
@@ -44,7 +44,7 @@ const ownHistory = v.object({
   seq: count,
   madeAt: count,
   upload,
-  /** Null once a letter has announced it. */
+  /** Null once a letter has announced the offer. */
   offer: v.nullable(offer),
 });
 

@@ -47,7 +47,7 @@ function onlookersNonce(nonce: Uint8Array): Uint8Array {
 export interface SealOptions {
   /** The least size of the envelope, bytes. */
   readonly smallest?: number;
-  /** Those of the recipients who only learn what another device is told. */
+  /** The recipients who get the envelope only to learn what another device was sent. */
   readonly onlookers?: ReadonlySet<string>;
 }
 

@@ -48,9 +48,9 @@ export interface JoinRequest {
   readonly admission: Admission;
   readonly keys: MailKeys;
   readonly isLearner: boolean;
-  /** With this, every member can ring the browser from its admission on. */
+  /** The push subscription with which every member can ring the browser from its admission on. */
   readonly signed?: SignedSubscription | undefined;
-  /** What older apps write and read in place of that. It serves only to ring for the admission. */
+  /** What older apps use in place of `signed`. It serves only to ring for the admission. */
   readonly subscription?: Subscription | undefined;
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];

@@ -30,7 +30,7 @@ import type { MailStore } from './mail-store.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
-/** The same for invites that have ended before their time, which are watched only to refuse their users. */
+/** The most watched invites that have ended early. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
@@ -105,7 +105,7 @@ export class MailAdmitter {
     return [...this.#watched.keys()];
   }
 
-  /** Those of the watched tags whose invites admit. */
+  /** The watched tags of the invites that are still open. */
   get openTags(): readonly string[] {
     return [...this.#watched.values()]
       .filter(({ invite }) => this.#open.has(invite))

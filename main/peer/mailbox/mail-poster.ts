@@ -120,7 +120,7 @@ export class MailPoster {
     this.#flushes--;
   }
 
-  /** Whether an own letter with this time is of this run, so that its echo brings nothing. */
+  /** Whether this device's letter with this time was written in this run, so that reading it back adds nothing. */
   hasWritten(sentAt: number): boolean {
     return sentAt >= this.#firstSentAt;
   }

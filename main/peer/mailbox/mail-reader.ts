@@ -89,7 +89,7 @@ export class MailReader {
     this.adopt();
     this.#applyClaims(letters);
     this.#applyRecords(letters);
-    // In the same turn: a plan that saw the records without their envelopes would post them again.
+    // The machine learns of the letters in the same turn: a plan that saw the records without their envelopes would post them again.
     this.#deps.state.machine.group = this.#deps.roster.view;
     for (const { events, letter } of kept) this.#noteLetter(letter, events);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);

@@ -120,7 +120,7 @@ export class MailRoster {
     return this.#deps.status.current().established;
   }
 
-  /** Of the peers that are online together the leader posts. If it has no device, the one with the lowest key does. */
+  /** Whether this peer posts for the connected peers. The leader does, or if it has no mail keys, the peer with the lowest key. */
   get isPoster(): boolean {
     const { key: self, id, leader, peers } = this.#deps.status.current();
     const devices = new Set(this.devices.map(({ member }) => member.key));

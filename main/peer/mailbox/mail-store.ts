@@ -107,7 +107,7 @@ const STATE = v.object({
   isOut: v.boolean(),
   /** The last `MailboxOptions.choose` that was applied. */
   chosen: v.array(v.string()),
-  /** The same for `FileServerOptions.choose`. */
+  /** The last `FileServerOptions.choose` that was applied. */
   chosenServers: v.optional(v.array(v.string()), []),
   /** Everything below is about the group with this id, and a fork resets all but the subscriptions. */
   group: hex,
@@ -231,8 +231,8 @@ export class MailStore {
   }
 
   /**
-   * For a peer whose log is empty, as that of a browser that keeps it in memory: reads its relays anew, from its welcome
-   * on. The log named them, so only the cursors still do.
+   * Rereads the relays from the welcome on, for a peer whose log is empty, such as a browser that keeps it in memory. Without
+   * the log, only the cursors still name the relays.
    */
   rewind(now: number): void {
     const relays = Object.keys(this.data.cursors);

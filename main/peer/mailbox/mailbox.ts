@@ -290,7 +290,10 @@ export class Mailbox {
     else if (!this.#isSwitching) void this.#switch();
   }
 
-  /** Once per run: the others had this peer's receipt for what it has lost, and would not post that again for days. */
+  /**
+   * Requests a refill, once per run. The other devices hold this peer's receipt for the records that it has lost, and would
+   * not repost them for days.
+   */
   #askForRefill(): void {
     if (this.#state === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
@@ -341,7 +344,10 @@ export class Mailbox {
     return this.#state;
   }
 
-  /** Only a device whose published keys show that it took part goes on doing so. No option overrides an admin's later choice. */
+  /**
+   * After damage to its state, a device uses the mailbox only if its published keys show that it did before. No option
+   * overrides an admin's later choice.
+   */
   #recover(state: MailStore, damage: PeerError): void {
     const { group, lifecycle, members, options } = this.#deps;
     state.data.isOut = this.isOn && members.mail.deviceOf(group.self) === null;

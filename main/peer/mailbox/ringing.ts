@@ -18,7 +18,7 @@ export interface Ringing {
   readonly canRing: boolean;
   /** Whether a letter is needed just to claim or to release texts. */
   readonly duty: () => Promise<RingDuty>;
-  /** For a letter that is about to be signed. */
+  /** Makes the ring claim for a letter that is about to be signed. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
   readonly read: (letter: Letter) => void;

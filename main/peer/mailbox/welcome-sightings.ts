@@ -12,7 +12,7 @@ import type { MailRoster } from './mail-roster.ts';
 import { now } from './now.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
 
-/** Of the sightings that wait, the newest ones are kept. */
+/** The most waiting sightings; the oldest are dropped first. */
 const WAITING_MAX = 256;
 
 export interface WelcomeSightingsDeps {
@@ -22,7 +22,7 @@ export interface WelcomeSightingsDeps {
 }
 
 interface Sighting extends Pick<RelayItem, 'id' | 'tag'> {
-  /** Null if it is not sealed for this device. */
+  /** Null if the welcome is not sealed for this device. */
   readonly received: ReceivedLetter | null;
 }
 
@@ -39,7 +39,7 @@ export class WelcomeSightings {
     this.#waiting = [...this.#waiting, { id, tag, received }].slice(-WAITING_MAX);
   }
 
-  /** Call it after the mail is applied. If that `isComplete`, no further recipient will turn up. */
+  /** Call after the mail is applied. `isComplete` means that all mail was read, so no further recipient will turn up. */
   report(isComplete: boolean): void {
     const { group, machine, roster } = this.#deps;
     const id = group.current?.id;

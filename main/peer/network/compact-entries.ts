@@ -182,7 +182,7 @@ function readAfter(reader: ByteReader, first: Entry, group: Uint8Array): Entry[]
   return reader.error === null && !(before instanceof DerivedEntry) ? entries : null;
 }
 
-/** Null unless it continues the derived hashes: a record that rotted on the sender's disk would otherwise get a new id. */
+/** Null unless the entry continues the derived hash chain: a record corrupted on the sender's disk would otherwise get a new id. */
 function readInFull(reader: ByteReader, before: Entry): Entry | null {
   const [entry, ...more] = readEntries(reader, before);
   if (entry === undefined || more.length > 0 || reader.error !== null) return null;

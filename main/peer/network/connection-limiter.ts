@@ -45,7 +45,7 @@ interface PendingConnection {
 
 /** The state of one source: an IPv4 address, an IPv6 /64, or a known peer's address. */
 class SourceState {
-  /** Its unauthenticated connections that are open now. */
+  /** The number of open, unauthenticated connections from this source. */
   here = 0;
   readonly bucket: TokenBucket;
   #calls = 0;
@@ -68,7 +68,7 @@ class SourceState {
   }
 }
 
-/** One for each listener. */
+/** Each listener has its own limiter. */
 export class ConnectionLimiter {
   readonly #now: () => number;
   readonly #limits: typeof HANDSHAKE_LIMITS;

@@ -86,11 +86,11 @@ export interface ConnectionRefused extends Refusal {
   readonly by: 'them' | 'us';
   /** The other peer's id; null before its HELLO. */
   readonly peer: PeerId | null;
-  /** Its public key; null before its HELLO. */
+  /** The remote peer's public key; null before its HELLO. */
   readonly key: PeerKey | null;
-  /** Its display name; empty before its HELLO. */
+  /** The remote peer's display name; empty before its HELLO. */
   readonly name: string;
-  /** Its promised epoch; null before its HELLO. */
+  /** The remote peer's promised epoch; null before its HELLO. */
   readonly promised: Epoch | null;
   /** The remote address. */
   readonly address: string;

@@ -47,7 +47,7 @@ export interface RelaySubscription {
   readonly close: () => void;
 }
 
-/** In this order posts get a relay's tokens. Within one priority it is first come, first served. */
+/** Posts get a relay's tokens in this order, and FIFO within one priority. */
 export type PostPriority = 'signalling' | 'text' | 'welcome' | 'receipt';
 
 export interface OutgoingItem {

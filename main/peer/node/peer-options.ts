@@ -111,7 +111,7 @@ export interface PeerOptions {
   readonly learner?: boolean;
   /** Asked before each batch of a catch-up, which waits for the promise; null lets it go on at once. */
   readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
-  /** Without it this peer stays out of the mailbox, and contacts no relay. */
+  /** Without these options the peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
   /** The platform's if left out. With null this peer rings no phone, and leaves that to the others. */
   readonly pushTransport?: PushTransport | null;

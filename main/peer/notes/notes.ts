@@ -18,7 +18,7 @@ import type { NoteSealer } from './note-sealer.ts';
 export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;
 
-/** Who reads a note's content. The number is sealed with it, and never changes its meaning. */
+/** A channel names the service that reads a note. Its number is sealed with the content, and never changes its meaning. */
 const CHANNELS = { devices: 1, direct: 2, recovery: 3 } as const;
 export type NoteChannel = keyof typeof CHANNELS;
 
@@ -27,7 +27,7 @@ export interface Note {
   /** The device that has signed and sealed it. It may have been removed since. */
   readonly author: PeerKey;
   readonly sentAt: number;
-  /** Null while it is pending. */
+  /** Null while the note is pending. */
   readonly seq: Seq | null;
   readonly content: Uint8Array;
 }
@@ -89,7 +89,7 @@ export class Notes {
     });
   }
 
-  /** From then on a read may lack notes. */
+  /** Once this is true, a read may miss notes. */
   get isClosed(): boolean {
     return this.#deps.lifecycle.isClosing;
   }

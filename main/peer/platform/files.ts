@@ -45,7 +45,7 @@ export interface FolderEntry {
 export interface JsonDocuments {
   /** Creates the folder for documents, and its parents, if they are missing. */
   readonly makeFolder: (folder: string) => void;
-  /** Null if there is none. Accepts the encodings in which the platform's editors save JSON. */
+  /** Null if the file does not exist. Accepts the encodings in which the platform's editors save JSON. */
   readonly read: (path: string) => string | null;
   /** Atomic: a crash or power cut leaves the old text or the new one. If it throws, the old one stays. */
   readonly write: (path: string, text: string) => void;

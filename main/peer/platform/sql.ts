@@ -50,7 +50,7 @@ export interface LegacyJournal {
 /** The log's database file: exclusively locked, in WAL mode without automatic checkpoints, and durable at every commit. */
 export interface LogFile {
   readonly db: SqlDatabase;
-  /** As it was before the file was opened. */
+  /** The state of the WAL before the file was opened. */
   readonly wal: WalState;
   /** Returns a check that fails once the files have been deleted or replaced. Call it when the WAL exists. */
   readonly watch: () => () => PeerError | null;

@@ -12,7 +12,7 @@ import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
 const LENGTHS = Uint8Array.of(0, 0, 16, 0, 65);
 const LAST_RECORD = Uint8Array.of(2);
 
-/** Only the RFC's test vector names the random values. */
+/** Only the test with the RFC's vector passes the random values. */
 export function encryptPush(
   { auth, p256dh }: Pick<PushTarget, 'auth' | 'p256dh'>,
   payload: Uint8Array,

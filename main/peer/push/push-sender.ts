@@ -63,7 +63,7 @@ export class PushSender implements Ringing {
   readonly #subscribers: Subscribers;
   readonly #ringer: Ringer;
   readonly #client: WebPushClient | null;
-  /** By device: the alert whose note is not posted yet. */
+  /** Each device's alert whose note is not posted yet. */
   readonly #unposted = new Map<PeerKey, Alert>();
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;

@@ -24,7 +24,7 @@ interface Facts {
   after?: MessageId | null;
   seq?: Seq;
   alert?: TextAlert;
-  /** Of a filing, for the text that follows it. */
+  /** A filing's topic, which applies to the text that follows it. */
   topic?: TopicId;
   isHidden?: boolean;
   deleters?: readonly PersonKey[];

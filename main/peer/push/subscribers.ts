@@ -92,7 +92,10 @@ export class Subscribers {
     };
   }
 
-  /** As in older apps: of the computers that are online together, the subscriber's own, and then the lowest key. */
+  /**
+   * Elects the computer that rings, as older apps do: among the connected computers the subscriber's own come first, then the
+   * lowest key.
+   */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
     const { group, members } = this.#deps;
     const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;

@@ -42,7 +42,7 @@ const TOKEN_REFUSALS = new Set<PushStatus | undefined>([400, 401, 403]);
 export class WebPushClient {
   readonly #transport: PushTransport;
   readonly #log: Logger;
-  /** All of them expire at `#expiry`. */
+  /** All tokens expire at `#expiry`. */
   readonly #tokens = new Map<string, string>();
   #expiry = 0;
   #clockOffsetMs = 0;

@@ -33,7 +33,7 @@ export interface RecordRequest {
 /** Random salt is generated for this many records at a time. */
 const SALTS_PER_DRAW = 256;
 
-/** One for each peer and group. */
+/** Each peer has one writer per group. */
 export class RecordWriter {
   readonly #group: Uint8Array;
   readonly #identity: Identity;

@@ -8,7 +8,7 @@ import type { Staleness } from './log-store.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../bytes.ts';
 
-/** As SQLite returns it. `mark` is the commit index. */
+/** The state row as SQLite returns it. `mark` is the commit index. */
 export interface StateRow {
   mark: number;
   promised_number: number;

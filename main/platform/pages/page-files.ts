@@ -27,7 +27,7 @@ export interface PageFile {
   readonly gzipped: Uint8Array;
 }
 
-/** By the path of their URL. Each file is read and compressed once, when it is first asked for. */
+/** The page's files by URL path. Each is read and compressed once, at its first request. */
 export type PageFiles = ReadonlyMap<string, () => Promise<PageFile>>;
 
 /** Null if `folder` has no page. */

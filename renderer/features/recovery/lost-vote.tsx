@@ -14,7 +14,7 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   const { id, lists, members } = status;
   const retired = members.filter((one) => one.retired === true && selfOf(one) === selfOf(status));
   if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
-  // As if all other voters were back.
+  // Assumes that all other voters are back.
   const peers = lists
     .flat()
     .filter((voter) => !retired.some((one) => one.id === voter))

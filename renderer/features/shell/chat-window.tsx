@@ -38,7 +38,7 @@ import './chat-window.css';
 /** A note of the host's own, such as a browser's offer to notify. It is shown above the composer. */
 export const HostNote = createContext<ReactNode>(null);
 
-/** For that note: whether the user has gone back from the conversation to the list of groups. */
+/** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostNote}. */
 export const IsChatLeft = createContext(false);
 
 export function ChatWindow(props: {

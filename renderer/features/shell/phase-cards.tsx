@@ -11,7 +11,7 @@ import '../onboarding/start-card.css';
 /** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
 export const LoadingScreen = createContext<ReactNode>(null);
 
-/** Before the first snapshot. */
+/** Shown until the first snapshot arrives. */
 export function LoadingCard() {
   const ofHost = use(LoadingScreen);
   if (ofHost !== null) return ofHost;

@@ -94,7 +94,7 @@ export class MissingMessages {
     for (const peer of this.#peers.keys()) this.dropIfSilent(peer, before);
   }
 
-  /** The same for one peer. */
+  /** Drops the peer if it has not replied since `before`. */
   dropIfSilent(peer: PeerId, before: number): void {
     if ((this.#peers.get(peer)?.since ?? before) < before) this.drop(peer);
   }

@@ -49,7 +49,7 @@ class Schedule {
   /** The devices of which a relay has lost a letter. */
   readonly #silenced = new Set<PeerKey>();
 
-  /** They visit no more, and their records need not arrive. */
+  /** Removed devices visit no more, and their records need not arrive. */
   readonly #removed = new Set<PeerKey>();
 
   constructor(world: MailWorld) {
@@ -128,7 +128,7 @@ class Schedule {
       .map((relay) => ({ relay, stalls: fails(0.04) }));
     const wasIn = device.replica.devices.has(device.member.key);
     const visit = new Visit(this.world, device, links);
-    // It takes no welcome once it is in, so one on a relay that has failed at this visit is lost.
+    // A device that has joined accepts no welcome, so a welcome on a relay that failed during this visit is lost.
     if (!wasIn && visit.isMember && !visit.hasReadAll) device.promised.clear();
     visit.onPost = (event) => this.#checkWelcome(visit, event);
     return visit;
@@ -161,7 +161,7 @@ class Schedule {
     )?.member;
     if (gone === undefined) return undefined;
     this.#removed.add(gone.key);
-    // Its letters are not read any more, which is as if the relays had lost them.
+    // The removed device's letters are no longer read, as if the relays had lost them.
     this.world.voidClaims(
       relays.flatMap(({ events }) => events.filter(({ author }) => author === gone.key)),
     );
@@ -218,7 +218,7 @@ class Schedule {
     if (unposted > 0 && hadTime && !hasWrongClocks)
       throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
     if (visit.device.replica.removed.size < this.#removed.size) return;
-    // Who has lost a newcomer's first letter to a relay's failure can't know that it takes no more welcomes.
+    // A device that lost a newcomer's first letter to a relay failure can't know that the newcomer accepts no more welcomes.
     const isMistaken = (key: PeerKey): boolean =>
       this.#silenced.has(key) &&
       visit.device.state.members[key]?.isIn !== true &&

@@ -323,7 +323,7 @@ export class Visit {
     };
   }
 
-  /** As the pool does: to two relays, and to another one in place of one that refuses. */
+  /** Posts as the pool does: to two relays, and to a further relay for each that refuses. */
   #post(
     targets: readonly SimRelay[],
     part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,

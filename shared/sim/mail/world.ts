@@ -13,7 +13,7 @@ export interface SimDevice {
   /** What its clock adds to the true time. */
   offsetMs: number;
   last: MessageId | null;
-  /** When it last asked to join, on its own clock. */
+  /** When the device last asked to join, on its own clock. */
   requestedAt: number;
   /** The true time at which it was invited, and the relays in its link. */
   readonly link: { readonly madeAt: number; readonly relays: readonly string[] };

@@ -21,7 +21,7 @@ export interface DiagramContext {
   readonly zoom: number;
   /** Approximate character width, in pixels. */
   readonly letter: number;
-  /** From one lane to the next, pixels. */
+  /** The distance between two lanes, pixels. */
   readonly room: number;
   /** The horizontal extent of the lanes. */
   readonly left: number;

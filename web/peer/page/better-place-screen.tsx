@@ -1,4 +1,4 @@
-/** Before an invitation is used in Safari's tab or inside another app: where the group would be kept better. */
+/** Suggests a safer place to keep the group, before an invitation is used in a Safari tab or an in-app browser. */
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
 import './screens.css';

@@ -11,7 +11,7 @@ export function insertManifest({ keepsAddress }: { readonly keepsAddress: boolea
   document.head.append(Object.assign(document.createElement('link'), { rel: 'manifest', href }));
 }
 
-/** The icon brings its fragment at every start, but it counts only until it has been used. */
+/** A Home Screen app starts with the same URL fragment every time, so the fragment counts only until it has been used. */
 export function isFragmentUsed(): boolean {
   try {
     return isIphoneIcon && localStorage.getItem(USED) === location.hash;

@@ -63,7 +63,7 @@ function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
   );
 }
 
-/** On the start screen of an icon without groups. It takes an invitation as well. */
+/** The paste prompt of a Home Screen app that has no groups yet. It also accepts an invite link. */
 export function PasteNote({ worker }: { readonly worker: WorkerClient }) {
   const [hasFailed, setFailed] = useState(false);
   const { action, nothing, offer } = pageTexts().icon.paste;

@@ -1,6 +1,6 @@
 /** Tells a supported browser from an older one. */
 
-/** By features that came with the versions of shared/browsers.ts, since a user agent's name says little. */
+/** Detects features that came with the versions in shared/browsers.ts, since the user agent string is unreliable. */
 export function isSupported(): boolean {
   return (
     CSS.supports('color', 'light-dark(red, red)') &&

@@ -26,7 +26,7 @@ export type NotificationState =
 interface Stored {
   /** Null until it is made, and after a removal. */
   readonly vapid: { readonly privateKey: string; readonly publicKey: string } | null;
-  /** Those that the key is younger than. */
+  /** The removals that happened before the key was made. */
   readonly removals: readonly string[];
 }
 

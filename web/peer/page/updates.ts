@@ -6,7 +6,7 @@ export class PageUpdates {
   /** Does nothing where there are no service workers, as on plain http. `onReady`: a new build is installed. */
   async watch(onReady: () => void): Promise<void> {
     if (!('serviceWorker' in navigator)) return;
-    // Without it the page works as long as its server can be reached.
+    // Without a service worker the page still works while its server is reachable.
     const registration = await navigator.serviceWorker
       .register('service-worker.js')
       .catch(() => null);
@@ -19,7 +19,7 @@ export class PageUpdates {
     };
     look();
     registration.addEventListener('updatefound', look);
-    // Once the first load is cached, and at each return, since a download may have failed.
+    // Completes the cache after the first load, and whenever the page returns, since a download may have failed.
     const complete = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
     complete();

@@ -78,7 +78,7 @@ export class BrowserHost {
   readonly #mailbox: RelaySupply;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
-  /** By folder. */
+  /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
 

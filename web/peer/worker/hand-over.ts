@@ -38,7 +38,7 @@ export async function staysRetired(tree: FileTree, resumes: boolean): Promise<bo
   return false;
 }
 
-/** The icon brings its parcel at every start, and only the first one takes it. False if that one can't. */
+/** Imports the hand-over data at a Home Screen app's first start; later starts ignore it. False if the import fails. */
 export async function takeOver(tree: FileTree, { parcel, until }: OfferedParcel): Promise<boolean> {
   if (Object.keys(tree.documents(DATA)).length > 0) return true;
   const unpacked = Date.now() <= until ? await unpackParcel(parcel) : null;
@@ -56,7 +56,7 @@ export async function takeOver(tree: FileTree, { parcel, until }: OfferedParcel)
   return true;
 }
 
-/** Null if it is damaged. */
+/** Decodes the hand-over data; null if malformed. */
 export async function unpackParcel(text: string): Promise<v.InferOutput<typeof PARCEL> | null> {
   let size = 0;
   const limit = new TransformStream<Uint8Array, Uint8Array>({

@@ -12,7 +12,7 @@ export class KeptDirectory {
   readonly #tree: Pick<FileTree, 'get' | 'set'>;
   readonly #folder: string;
   readonly #path: string;
-  /** Of the status with which the records were last taken. */
+  /** The fingerprint of the status at which the records were last saved. */
   #fingerprint = '';
 
   constructor(tree: Pick<FileTree, 'get' | 'set'>, folder: string) {
@@ -21,7 +21,7 @@ export class KeptDirectory {
     this.#path = `${folder}/directory`;
   }
 
-  /** Call it before the peer opens. With a full quota the peer reports that itself. */
+  /** Call before the peer opens. A full quota is left for the peer to report. */
   async restore(): Promise<void> {
     const node = this.#tree.get(this.#path);
     if (node?.kind !== 'document') return;

@@ -34,7 +34,7 @@ interface OwnMessage {
   readonly message: Message;
   /** Null while the message is not in the log. */
   seq: Seq | null;
-  /** It is kept after it is final. */
+  /** The record is kept even after it is final. */
   isPinned: boolean;
 }
 

@@ -46,7 +46,7 @@ class MembershipFile {
     return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
   }
 
-  /** If it rejects, the old membership stays: a message that was refused must not be sent later. */
+  /** If the write fails, the old membership stays: a message that was refused must not be sent later. */
   async write(value: StoredMembership): Promise<void> {
     const before = this.read();
     this.#tree.set(this.#path, { kind: 'document', value });

@@ -16,7 +16,7 @@ export class PushSubscriptions implements GroupListener {
   readonly #store: Store;
   readonly #post: (news: NotificationNews) => void;
   readonly #hasForwarder: boolean;
-  /** By data folder, each with the JSON of what it was last given. */
+  /** The peers by data folder, each with the JSON of the subscription that it was last given. */
   readonly #peers = new Map<string, { readonly push: Peer['push']; given: string }>();
   readonly #reported = new Set<string>();
   /** Null until the page has looked: a subscription from the last visit must not be withdrawn meanwhile. */

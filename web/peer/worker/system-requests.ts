@@ -62,7 +62,7 @@ export async function readFile(
   wanted: WantedFile,
 ): Promise<File | null> {
   if ('address' in wanted) {
-    // As an http address, because browsers differ in how they parse other schemes.
+    // Parsed as an http URL, because browsers differ in how they parse other schemes.
     const url = new URL(wanted.address.replace(/^[^:]+/, 'http'));
     const found = await viewableFile(
       url,

@@ -68,7 +68,7 @@ export class Linking {
       changed: () => manager.changed(),
     });
     this.#offer = offer;
-    // With the file, the next start removes a pairing that a crash has left.
+    // Saving the store lets the next start remove a pairing that a crash has left.
     deviceStore.save();
     await ended;
     if (this.#offer === offer) await offer.start();

@@ -106,7 +106,7 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  /** For an iPhone's Home Screen app, which never runs together with Safari's tab. */
+  /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */
   async makeLinks(): Promise<DeviceLinks> {
     return (await this.#load()).linking.makeLinks();
   }

@@ -11,7 +11,10 @@ import { selfOf } from '../../../../shared/persons.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
 export interface Trust {
-  /** By the user, here or on another device. A retirement by an admin, or after a departure, holds only in its group. */
+  /**
+   * The devices that the user has retired, here or on another device. A retirement by an admin, or after a departure, holds
+   * only in its group.
+   */
   readonly retired: ReadonlySet<DeviceId>;
   /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. */
   readonly trusts: (device: DeviceId) => boolean;

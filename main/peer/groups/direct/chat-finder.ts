@@ -110,7 +110,7 @@ export class ChatFinder {
     );
   }
 
-  /** In any state. */
+  /** All invitations from a contact, whatever their state. */
   invitationsOf(contact: Contact): readonly Received[] {
     return this.received.filter((one) => isFrom(one, contact));
   }
@@ -206,7 +206,7 @@ export function isUnopened({ phase }: GroupSession): boolean {
   return phase.kind === 'opening' || phase.kind === 'joining';
 }
 
-/** Nobody has joined it, and the device that has its invitation is gone. */
+/** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
 export function isOrphan(chat: Running): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
@@ -221,7 +221,7 @@ function everybodyIn(groups: readonly Running[]): readonly Contact[] {
 
 function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {
   if (via.id === contact.via.id) return person === contact.person;
-  // They name the note's author, so another member cannot pass them on as its own.
+  // The aliases name the note's author, so another member cannot pass them off as its own.
   const sender = { chat: invitation.chat, person: invitation.author };
   return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
 }

@@ -39,7 +39,7 @@ export const directNote = v.variant('kind', [
   }),
   /** The sender has deleted the chat. Earlier releases send and heed it only while nobody else has joined. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
-  /** For the sender's other devices. */
+  /** Syncs blocks and ignored invitations to the sender's other devices. */
   v.object({
     kind: v.literal('answers'),
     blocks: v.pipe(v.array(block), v.maxLength(ANSWERS_MAX)),

@@ -13,7 +13,7 @@ export const NOTIFY_MS = 3_600_000;
 
 export class DirectPushes {
   readonly #settings: Pick<SettingsStore, 'early'>;
-  /** When each device was last notified of an invitation. Its user may have blocked this one, who is not told. */
+  /** When each device was last notified of an invitation. The recipient may have blocked the sender, who is not told. */
   readonly #invitedAt = new Map<PeerKey, number>();
 
   constructor(settings: Pick<SettingsStore, 'early'>) {
@@ -32,7 +32,7 @@ export class DirectPushes {
     }
   }
 
-  /** Once when the user has accepted, and once at their first answer. Only the inviting device can admit them. */
+  /** Notifies each inviting device when the user accepts, and again at the user's first answer. Only that device can admit the user. */
   notifyInviters(finder: ChatFinder): void {
     for (const { invitation, via } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;

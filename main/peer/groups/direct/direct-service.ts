@@ -256,7 +256,7 @@ export class DirectService {
     else await this.#accept(winner);
   }
 
-  /** To each of the addressee's devices once, and again if a chat of theirs shows that they have forgotten it. */
+  /** Invites each of the addressee's devices once, and again if a chat of theirs shows that they have lost the invitation. */
   async #invite(
     chat: Running,
     { person, via }: Contact,
@@ -275,7 +275,7 @@ export class DirectService {
     if (pages?.isServing(via.group.ref) === true && devices.some(({ learner }) => learner)) {
       await pages.serve(chat.group.ref);
     }
-    // They are withdrawn soon, and must not be asked about once the addressee has joined this chat.
+    // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
     for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
       this.#inbox.answer(rival.via, rival.invitation, 'ignored');
     }

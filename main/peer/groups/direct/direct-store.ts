@@ -25,7 +25,7 @@ const invitation = v.object({
 });
 
 const inbox = v.object({
-  /** These two are the `NoteCursor`. */
+  /** `from` and `fork` are the `NoteCursor`. */
   from: v.number(),
   fork: v.string(),
   invitations: v.array(invitation),

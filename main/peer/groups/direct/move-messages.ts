@@ -32,7 +32,7 @@ export async function moveMessages(
   }
 }
 
-/** With their edits, and without the deleted ones. Each of the user's devices moves what it has written. */
+/** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
 export async function ownTextsIn(
   { group, peer, status }: Running,
   source: UserCommands,

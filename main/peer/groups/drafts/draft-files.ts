@@ -114,7 +114,7 @@ async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraft
   return stored;
 }
 
-/** A file that another program has open is removed at the next start. */
+/** A best-effort delete. A file that another program has locked stays until the next start. */
 async function remove(path: string): Promise<void> {
   await files.remove(path).catch(() => undefined);
 }

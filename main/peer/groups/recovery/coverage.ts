@@ -45,7 +45,10 @@ export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: Running): boo
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }
 
-/** The ids of the groups that the file opens, itself or by the notes in those. `isIntact`: the user is in it, and so is the invite. */
+/**
+ * The ids of the groups that the file restores, directly or through notes in other restored groups. `isIntact` says whether
+ * a group still has the user and the invite.
+ */
 export function reachOf(
   file: KnownRecoveryFile,
   isIntact: (id: string) => boolean,

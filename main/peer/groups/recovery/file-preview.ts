@@ -28,7 +28,7 @@ export async function unlockRecoveryFile(
   return content.ok ? content : notReady(describe(content.error));
 }
 
-/** Without words it only checks that this is a whole recovery file, and has no preview. */
+/** With `words` null, only checks that the file is a complete recovery file, and returns no preview. */
 export async function previewRecoveryFile(
   file: Uint8Array,
   words: string | null,

@@ -131,7 +131,7 @@ export async function openRecoveryFile(
   }
 }
 
-/** In pieces, since a call takes only so many arguments. */
+/** Converts in chunks, since the number of a call's arguments is limited. */
 function latin1Of(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += 8192) {

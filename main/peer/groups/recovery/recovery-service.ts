@@ -160,7 +160,7 @@ export class RecoveryService {
         await import('./copied-folder.ts')
       ).rekeyCopy(group, this.#deps.settings);
       if (!adopted.ok) return adopted;
-      // Once for all groups.
+      // The device id is renewed only once, not for each group.
       if (this.#store.data.isCopy !== true) this.#deps.devices.renewId();
       this.#store.data.isCopy = true;
       // If that fails, the group's card says why.
@@ -204,7 +204,7 @@ export class RecoveryService {
       (one) => reach.has(one.id) && obstacleToRecovery(one)?.why !== 'alone',
     );
     for (const running of all) {
-      // While the groups come back, a carrier may only be late.
+      // During a restore, a missing carrier group may still arrive.
       const isCovered = reach.has(running.id) || running.id in (restoring?.groups ?? {});
       if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
       if (file.withheld?.includes(running.group.ref) === true) continue;

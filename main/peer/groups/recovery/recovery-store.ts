@@ -13,7 +13,7 @@ const covered = v.object({
 
 const file = v.object({
   madeAt: v.number(),
-  /** Its X25519 public key, hex. */
+  /** The recovery file's X25519 public key, hex. */
   box: v.string(),
   /** By group id. */
   groups: v.record(v.string(), covered),
@@ -49,7 +49,7 @@ export type KnownRecoveryFile = v.InferOutput<typeof file>;
 export type Restoring = v.InferOutput<typeof restoring>;
 export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
 
-/** After damage no recovery file is known, so none is told of a group. */
+/** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export function openRecoveryStore(
   settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
   log: Logger,

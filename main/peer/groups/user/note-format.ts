@@ -6,7 +6,7 @@ export function encodeNote(content: object): Uint8Array {
   return encodeUtf8(JSON.stringify(content));
 }
 
-/** Null if it is malformed, or of a kind that this version does not know. */
+/** Null if the note is malformed, or of a kind that this version does not know. */
 export function decodeNote<Content>(
   schema: v.GenericSchema<unknown, Content>,
   bytes: Uint8Array,

@@ -26,7 +26,7 @@ export class OnDemand<Service> {
     }
   }
 
-  /** For work that no user waits for, and that is triggered again later. Null if the code can't be fetched. */
+  /** Loads the service for background work that will be retried. Null if its code can't be fetched. */
   tryLoad(log: Logger): Promise<Service | null> {
     return this.load().catch((error: unknown) => {
       log.info('service-not-loaded', { why: String(error) });

@@ -7,7 +7,7 @@ export function withoutFinalSlash(url: string): string {
   return url.replace(/\/$/, '');
 }
 
-/** With an explicit port, and without a final slash or a final dot in the host. */
+/** The URL with an explicit port, and without a trailing slash or a trailing dot in the host. */
 export function normalised(url: string): string {
   return withoutFinalSlash(url).replace(
     /^(wss?):\/\/([^/]*?)\.*(?::(\d+))?(?=\/|$)/,

@@ -55,7 +55,7 @@ class RelayPool implements Relays {
   readonly #log: Logger;
   readonly #webSockets: WebSockets;
   readonly #relays = new Map<string, Relay>();
-  /** By host and port, so that another spelling of a URL gets no tokens of its own. */
+  /** Keyed by host and port, so that equivalent URLs share one rate limit. */
   readonly #limits = new Map<string, ServerLimits>();
   readonly #strict: StrictServers;
   readonly #posts = new PostQueue();
@@ -136,7 +136,7 @@ class RelayPool implements Relays {
     for (const { connection } of this.#relays.values()) connection.close();
   }
 
-  /** One for all spellings of a URL. */
+  /** The connections to these relays. Equivalent URLs share a connection. */
   #connections(urls: readonly string[]): RelayConnection[] {
     const all = urls.map((url) => this.#relay(url).connection);
     return distinctBy(normalised, all);

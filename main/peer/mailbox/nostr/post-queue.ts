@@ -24,7 +24,7 @@ interface WaitingPost {
 export class PostQueue {
   /** In order of arrival. */
   readonly #waiting = new Set<WaitingPost>();
-  /** For the rotation: the number of the last token that each relay gave. At first it is random and negative. */
+  /** The number of the last token that each relay gave, for round-robin. It starts random and negative. */
   readonly #lastTurns = new Map<RelayConnection, number>();
   /** Each relay's latest write. The next one waits for it, so that a burst stops at the first refusal. */
   readonly #writes = new Map<RelayConnection, Promise<boolean>>();

@@ -56,7 +56,7 @@ export class RelayConnection {
     return { url: this.url, state: this.#state, ...fault };
   }
 
-  /** Null unless it is open. */
+  /** Null unless the connection is open. */
   get session(): RelaySession | null {
     return this.#state === 'ok' ? this.#session : null;
   }
@@ -72,7 +72,7 @@ export class RelayConnection {
     this.#connect();
     return () => {
       this.#users--;
-      // Not at once, so that consecutive posts share a socket.
+      // The disconnect is deferred, so that consecutive posts share a socket.
       runtime.setImmediate(() => {
         if (this.#users === 0) this.#disconnect();
       });

@@ -44,7 +44,7 @@ export class RelayReader {
     this.#announced = JSON.stringify(connection.status);
   }
 
-  /** Also for a subscriber whose keys have changed. */
+  /** Call again when a subscriber's keys have changed. */
   add(subscriber: Subscriber): void {
     if (!this.#subscribers.has(subscriber))
       this.#subscribers.set(subscriber, this.#connection.retain());

@@ -14,12 +14,12 @@ import { type RelayEndpoint, RelaySocket } from './relay-socket.ts';
 import { asksForAuth, type Reply } from './reply.ts';
 import { type Purpose, RequestQueue } from './request-queue.ts';
 
-/** For an OK or a lookup from a relay that is not silent; they may queue behind a page of stored events. */
+/** The timeout for an OK or a lookup from a relay that is not silent. Replies may queue behind a page of stored events. */
 const ANSWER_MS = 30_000;
 /** nostream can drop a connection's first frames, so those are repeated once after this time. */
 const FIRST_ANSWER_MS = 3_000;
 const CHALLENGE_MS = 5_000;
-/** Before a query is repeated. A relay may acknowledge an event before it serves it. */
+/** The delay before a query is repeated. A relay may acknowledge an event before it serves it. */
 const PAUSE_MS = 1_000;
 const QUERY_ATTEMPTS = 3;
 /** Where the platform has no keepalive, a socket that was silent for this long is tested. */
@@ -46,7 +46,7 @@ interface Request {
   readonly receive: Receive;
   readonly purpose: Purpose;
   readonly timeoutMs?: number;
-  /** It stays open after its EOSE. */
+  /** The subscription stays open after its EOSE. */
   readonly isLive?: boolean;
   hasAuthenticated?: boolean;
 }
@@ -240,7 +240,7 @@ export class RelaySession {
     return false;
   }
 
-  /** For a CLOSED after the EOSE, which is normal for a query. */
+  /** Handles a CLOSED after the EOSE, which is normal for a query. */
   async #reopenIfLive(id: string, reason: string): Promise<void> {
     const request = this.#requests.get(id);
     if (request?.isLive !== true || !(await this.#logInFor(request, reason))) return;
@@ -276,7 +276,7 @@ export class RelaySession {
         break;
       case 'notice':
         this.#notice = reply.reason;
-        // It names no request, so each open query may be the one that has failed.
+        // The reply names no request, so any open query may have failed.
         for (const [id, { isLive }] of this.#requests)
           if (isLive !== true) this.#replies.settle(`end ${id}`, reply);
         break;

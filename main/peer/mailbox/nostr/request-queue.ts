@@ -3,8 +3,8 @@ import type { BucketLimits, TokenBucket } from '../../../../shared/token-bucket.
 import { Alarm, monotonicNow } from '../../clock.ts';
 
 /**
- * nostream allows an IP address 240 frames a minute. Every frame takes a token. Those of posts don't wait for one, because the
- * write limiter bounds them: they leave a debt.
+ * nostream allows an IP address 240 frames a minute, so every frame takes a token. Posts overdraw the bucket and don't wait,
+ * because the write limiter bounds them.
  */
 export const FRAME_LIMITS: BucketLimits = { capacity: 80, rate: 1.5 };
 /** With the reader's 12 live subscriptions, this stays under the 20 that some relays allow. */

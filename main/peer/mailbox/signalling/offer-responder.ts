@@ -46,7 +46,7 @@ export class OfferResponder {
   #answerer: Answerer | null = null;
   #subscription: RelaySubscription | null = null;
   #filter = '';
-  /** Until when each offer that was taken up could be replayed, by its reply key. */
+  /** The replay cache: until when each accepted offer could be replayed, by its reply key. */
   readonly #seen = new Map<string, number>();
   readonly #buckets = new Map<string, TokenBucket>();
   /** The offers that nobody has answered yet, each with the function that drops it. */
@@ -89,7 +89,7 @@ export class OfferResponder {
       this.#answerInTurn(offer, opened.source, item.tag);
   }
 
-  /** Null unless it is from a current member, or from the holder of an open invite. */
+  /** Null unless the item is from a current member, or from the holder of an open invite. */
   #open(item: RelayItem): { readonly content: Uint8Array; readonly source: string } | null {
     const { directory, sealer } = this.#deps;
     const invite = directory.openInvites().find(({ tag }) => tag === item.tag);

@@ -25,7 +25,7 @@ export interface SignallingDirectory {
   readonly openInvites: () => readonly Rendezvous[];
   /** The devices of the other current members. */
   readonly members: () => readonly DeviceKeys[];
-  /** Those of them that are no browsers. */
+  /** The `members` that are not browsers. */
   readonly computers: () => readonly DeviceKeys[];
   /** This computer's place among those that are online together, from 0. The leader is first. */
   readonly turn: () => { readonly place: number; readonly of: number };

@@ -73,7 +73,7 @@ export interface Versions {
   readonly highest: number;
 }
 
-/** They cover everything after the KNOCK. */
+/** The supported protocol versions, which cover everything after the KNOCK. */
 export const VERSIONS: Versions = { lowest: 4, highest: 4 };
 
 /** A peer's self-description. Later versions only append fields, in which 0 means absent. */

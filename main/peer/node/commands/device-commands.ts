@@ -46,7 +46,7 @@ export interface DeviceCommandsDeps {
 
 export interface Retiring {
   readonly device: PeerKey;
-  /** Retires it even if the quorum needs it. Nothing becomes final then until the group forks. */
+  /** Retires the device even if the quorum needs it. Nothing becomes final then until the group forks. */
   readonly isLost?: boolean | undefined;
 }
 

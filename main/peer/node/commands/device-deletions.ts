@@ -55,7 +55,7 @@ export class DeviceDeletions {
     // An entry's body is a slice of a large buffer, which a retained record would keep alive.
     const deletion = { ...messageOf(message), body: Uint8Array.from(message.body) };
     const authorised = { deletion, target, devices };
-    // One for each person, so that a stranger's deletion can't displace the author's.
+    // One deletion is kept per person, so that another person's deletion can't displace the author's.
     const others = (this.#byTarget.get(target) ?? []).filter(
       (one) => personOf(one.deletion.author) !== person,
     );

@@ -247,7 +247,7 @@ export class MembershipCommands implements MembershipAnswers {
   }
 }
 
-/** The inviter comes first. A peer that was given no name is only counted. */
+/** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
 function peopleIn(members: readonly MemberEntry[], inviter: PersonKey): InvitePeople | null {
   const persons = personsOf(members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
   const names = persons

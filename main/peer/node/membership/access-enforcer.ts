@@ -43,7 +43,7 @@ export class AccessEnforcer {
     this.#deps = deps;
   }
 
-  /** Applies a pending message to the directory. If that returns true, call {@link enforce}, once per turn. */
+  /** Applies a pending record to the member state. Returns whether that may have changed; if so, call {@link enforce} once this turn. */
   applyPending(message: Message): boolean {
     if (!this.#deps.members.applyPending(message)) return false;
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');

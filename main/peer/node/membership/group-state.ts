@@ -196,7 +196,7 @@ export class GroupState {
   async create(isChat: boolean): Promise<void> {
     const group = createGroup(this.self, isChat);
     this.enter(group);
-    // Before this peer listens: a local peer that is already dialling looks for the invite at once. If the start fails,
+    // The invite is saved before this peer listens: a local peer that is already dialling looks for it at once. If the start fails,
     // the invite is never used.
     await this.saveLocalInvite(group);
   }

@@ -92,7 +92,7 @@ export class Members {
     return this.#saidLearner.has(key);
   }
 
-  /** By the log, or by the member's HELLO while the log does not say so yet. */
+  /** Whether the log, or else the member's HELLO, says that the member is a learner. */
   isLearner(key: PeerKey): boolean {
     return this.hasSaidLearner(key) || this.#deps.group.learners.has(key);
   }
@@ -225,7 +225,7 @@ export class Members {
     this.#deps.group.mutableRoster?.applyVoters(entry.seq, voters);
   }
 
-  /** In log order. Returns what the entry may have changed. */
+  /** Call in log order. Returns what the entry may have changed. */
   applyCommitted(entry: Entry): 'roster' | 'profile' | null {
     const { admission, mutableRoster: roster } = this.#deps.group;
     if (entry.kind === 'voters') {

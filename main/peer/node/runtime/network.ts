@@ -118,7 +118,7 @@ export class PeerNetwork {
     return this.#deps.options.learner === true;
   }
 
-  /** To one connected peer, or to all. Presence is never stored. */
+  /** Sends to the connected peer `to`, or by default to all. Presence is never stored. */
   sendPresence(presence: Presence, to?: PeerId): void {
     this.#connections?.sendPresence(presence, to);
   }

@@ -6,7 +6,7 @@ import { SqliteConnection } from './sqlite-connection.ts';
 
 /** The log and the view, each with its WAL. */
 const FILES_PER_GROUP = 4;
-/** For rollback journals, and for a view that is replaced. */
+/** Spare files in the pool, for rollback journals and for a view that is being replaced. */
 const SPARE_FILES = 4;
 const SUFFIXES = ['', '-wal', '-journal'];
 

@@ -108,7 +108,7 @@ export class FileTree {
     return node;
   }
 
-  /** Not stored by itself, which would cost a transaction for each chunk of a file. */
+  /** Updates the node in memory only. Storing it would cost a transaction for each chunk of a file. */
   noteWrite(node: FileNode): void {
     node.writes += 1;
     node.modifiedAt = Date.now();

@@ -2,7 +2,7 @@
 import type { Blobs, OpenBlob } from './blobs.ts';
 import { fileError } from './file-tree.ts';
 
-/** A file has one access handle at a time, so all that have it open share that. */
+/** OPFS allows one access handle per file, so all users of a file share it. */
 interface SharedHandle {
   readonly handle: Promise<FileSystemSyncAccessHandle>;
   users: number;
