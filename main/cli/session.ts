@@ -286,6 +286,7 @@ export class HeadlessSession {
     if (this.#ending) return;
     await this.#interface?.settled?.();
     await this.#ownShown();
+    await this.#peer?.mailbox.finishUploads();
     if (this.#unaccepted > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }

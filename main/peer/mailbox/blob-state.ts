@@ -20,8 +20,12 @@ const upload = v.object({
   served: v.record(v.string(), count),
   /** The servers that this peer has sent a part to. */
   sentTo: v.array(v.string()),
-  /** When enough servers last had all of it; 0 if never. */
+  /** The servers that did not answer the last check. Their copies don't count. */
+  silent: v.array(v.string()),
+  /** When an upload or a check last ended with at least one copy; 0 if never. */
   checkedAt: count,
+  /** The `wantedAt` of the last request that this upload has served. */
+  servedWant: count,
 });
 
 /** Another device, by its newest letter. */
@@ -50,6 +54,7 @@ const ownHistory = v.object({
 
 const receivedOffer = v.object({
   from: hash,
+  receivedAt: count,
   offer,
   /** A trusted checkpoint covers its entries up to here. The signer may not be a voter in a partly loaded log. */
   trustedTo: count,
@@ -69,6 +74,8 @@ export const BLOB_STATE = v.object({
   checkpoint: v.nullish(checkpoint, null),
   /** Each member's newest history offer for this device. */
   offers: v.optional(v.array(receivedOffer), () => []),
+  /** This device's own `BlobSection`. */
+  wants: v.optional(v.array(count), () => []),
   triedOffer: v.optional(count, 0),
   /** The senders of this device's welcomes, and the signers of the checkpoints in them. */
   welcomedBy: v.optional(hashes, () => []),
@@ -79,8 +86,17 @@ export type UploadState = v.InferOutput<typeof upload>;
 export type OwnHistory = v.InferOutput<typeof ownHistory>;
 export type ReceivedOffer = v.InferOutput<typeof receivedOffer>;
 
+/** A fork keeps only what is needed to delete this device's uploads. */
+export function blobStateAfterFork({ deletions, files, histories }: BlobState): BlobState {
+  return v.parse(BLOB_STATE, {
+    deletions,
+    files,
+    histories: histories.map((one) => ({ ...one, to: [] })),
+  });
+}
+
 export function newUpload(parts: readonly string[] = []): UploadState {
-  return { parts: [...parts], served: {}, sentTo: [], checkedAt: 0 };
+  return { parts: [...parts], served: {}, sentTo: [], silent: [], checkedAt: 0, servedWant: 0 };
 }
 
 export function deviceIn({ devices }: BlobState, key: string): v.InferOutput<typeof device> {

@@ -24,7 +24,7 @@ import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { readLargeStateFile, type StateFile } from '../state-file.ts';
-import { BLOB_STATE } from './blob-state.ts';
+import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -109,7 +109,7 @@ const STATE = v.object({
   chosen: v.array(v.string()),
   /** The last `FileServerOptions.choose` that was applied. */
   chosenServers: v.optional(v.array(v.string()), []),
-  /** Everything below is about the group with this id, and a fork resets all but the subscriptions. */
+  /** Everything below is about the group with this id, and a fork resets all but subscriptions and uploads. */
   group: hex,
   ...MACHINE,
   blobs: v.optional(BLOB_STATE, {}),
@@ -216,6 +216,8 @@ export class MailStore {
             group,
             stored ?? { chosen: [], chosenServers: [], isOut: false, subscriptions: {} },
           );
+    if (stored !== null && stored.group !== group)
+      this.data.blobs = blobStateAfterFork(stored.blobs);
     this.machine = new MailMachine(this.data);
   }
 

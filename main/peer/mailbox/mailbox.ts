@@ -98,6 +98,9 @@ export class Mailbox {
       return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))
       return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
+    // The consent to the file servers ends with the mailbox.
+    if (unique.length === 0 && this.#roster.fileServers.length > 0)
+      void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), ref);
   }
 
@@ -199,6 +202,13 @@ export class Mailbox {
   /** The user has read on, which the next receipt tells. */
   noteReadMark(): void {
     this.#service?.wake();
+  }
+
+  /** Resolves once each upload that is due has succeeded or failed. */
+  async finishUploads(): Promise<void> {
+    if (this.#roster.fileServers.length === 0) return;
+    await this.flush();
+    await this.#service?.blobs.flush();
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */
@@ -375,6 +385,7 @@ export class Mailbox {
     if (!this.#takesPart) await this.#withdrawKeys();
     if (this.#service !== null && !this.#shouldRun) {
       await this.#service.close();
+      await this.#service.blobs.clearSpools();
       this.#service = null;
     } else if (this.#service === null && this.#shouldRun) {
       await this.#start(state);

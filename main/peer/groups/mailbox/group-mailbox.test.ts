@@ -69,13 +69,11 @@ test('switching on keeps five relays that pass', async () => {
   expect(chosen).toEqual([['a', 'c', 'd', 'e', 'f'].map(url)]);
 });
 
-test('switching on picks three file servers without waiting for them, and switching off withdraws them', async () => {
-  const { chosenServers, mailbox, report } = setUp({ failing: 'q' });
+test('switching on picks three file servers without waiting for them', async () => {
+  const { chosenServers, mailbox } = setUp({ failing: 'q' });
   await mailbox.chooseRelays({ own: null });
   await vi.runAllTimersAsync();
-  await report({ a: 'ok' });
-  await mailbox.switchMailboxOff();
-  expect(chosenServers).toEqual([['p', 'r', 's'].map(server), []]);
+  expect(chosenServers).toEqual([['p', 'r', 's'].map(server)]);
 });
 
 test.each(['switchMailboxOff', 'switchFileServersOff'])(

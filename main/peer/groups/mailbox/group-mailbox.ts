@@ -59,10 +59,8 @@ export class GroupMailbox implements MailboxAnswers {
     return chosen;
   }
 
-  async switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+  switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
     this.#search = null;
-    const withdrawn = this.#usesFileServers ? await this.switchFileServersOff() : ok(null);
-    if (!withdrawn.ok) return withdrawn;
     return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: [] }));
   }
 

@@ -6,6 +6,10 @@ import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { BlossomClient } from './blossom-client.ts';
 import type { JobPoolOwner } from './job-pool.ts';
+import { DAY_MS } from '../../../../shared/mailbox/state.ts';
+
+/** How often an upload is checked. Servers are reported to keep untyped blobs for as little as two days. */
+export const RECHECK_MS = 2 * DAY_MS;
 
 export interface BlobContext extends JobPoolOwner {
   readonly client: BlossomClient;

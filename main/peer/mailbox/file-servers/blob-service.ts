@@ -25,9 +25,12 @@ import { FileSender, type FileSenderDeps } from './file-sender.ts';
 import { HistoryLoader, type HistoryLoaderDeps } from './history-loader.ts';
 import { HistorySender, type HistorySenderDeps } from './history-sender.ts';
 import { PartSpool } from './part-spool.ts';
+import { withTimeout } from '../../with-timeout.ts';
 
 /** Changes within this time share one step. */
 const BATCH_MS = 50;
+/** A photo that is on no server after this long gets a reduced picture, since its page may close soon. */
+const FIRST_COPY_MS = 3_000;
 const METERED_BYTES_MAX = 5 * 1024 * 1024;
 
 export interface BlobServiceDeps
@@ -49,6 +52,7 @@ export class BlobService implements FileMailer {
   readonly #context: BlobContext;
   readonly #alarm = new Alarm(() => this.#step(false));
   readonly #uploader: BlobUploader;
+  readonly #spools: readonly [PartSpool, PartSpool];
   readonly #historySender: HistorySender;
   readonly #historyLoader: HistoryLoader;
   /** Null until the group's files are indexed. */
@@ -79,7 +83,11 @@ export class BlobService implements FileMailer {
       client: new BlossomClient(allowed, identity.privateKey),
       directory: members.blobs,
       self: group.self,
-      announce: () => void this.#news.made++,
+      announce: () => {
+        this.#news.made++;
+        // The owed receipt is stored, so the news outlasts a restart.
+        state.machine.owe('due');
+      },
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > METERED_BYTES_MAX && isMetered?.() === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
@@ -87,8 +95,9 @@ export class BlobService implements FileMailer {
     this.#uploader = new BlobUploader(this.#context);
     const shared = { ...deps, ...this.#context, uploader: this.#uploader };
     const spoolIn = (name: string): PartSpool => new PartSpool(fileSystem.join(folder, name));
-    this.#historySender = new HistorySender({ ...shared, spool: spoolIn('history-out') });
-    this.#historyLoader = new HistoryLoader({ ...shared, spool: spoolIn('history-in') });
+    this.#spools = [spoolIn('history-out'), spoolIn('history-in')];
+    this.#historySender = new HistorySender({ ...shared, spool: this.#spools[0] });
+    this.#historyLoader = new HistoryLoader({ ...shared, spool: this.#spools[1] });
     this.#attaching = deps.files.setMailer(this).then(async (local) => {
       if (local === null) return;
       const sender = new FileSender({ ...shared, files: local });
@@ -125,7 +134,7 @@ export class BlobService implements FileMailer {
     const recent = roster.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
     const blobs: BlobSection = {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
-      wants: this.#files?.loader.wants ?? [],
+      wants: state.data.blobs.wants,
       triedOffer: state.data.blobs.triedOffer,
       offer: isForAll ? this.#historySender.offer : null,
     };
@@ -188,12 +197,12 @@ export class BlobService implements FileMailer {
       : loader.mailOf(digest);
   }
 
-  /** Resolves, after the first try to upload it, with whether every device can get this file of the user without a connection. */
+  /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
   async reachesAll(message: MessageId): Promise<boolean> {
     const { roster, state } = this.#deps;
     if (roster.others.some(({ member }) => deviceIn(state.data.blobs, member.key).isAble !== true))
       return false;
-    await this.flush();
+    await withTimeout(this.flush(), FIRST_COPY_MS);
     const mail = this.mailOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
   }
@@ -216,6 +225,12 @@ export class BlobService implements FileMailer {
     this.#context.client.close();
     void this.#deps.files.setMailer(null);
     for (const digest of this.#reportedMail.keys()) this.#files?.local.mailChanged(digest);
+  }
+
+  /** Call it after {@link close} when this device stops using the mailbox. A spooled history would keep deleted texts. */
+  async clearSpools(): Promise<void> {
+    await Promise.all(this.#running);
+    await Promise.allSettled(this.#spools.map((spool) => spool.clear()));
   }
 
   get #sending(): readonly Promise<void>[] {

@@ -4,8 +4,11 @@ import { wallNow } from '../../clock.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import type { BlobState, UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
-import { hashOfPart, SILENCE_MS } from './blossom-client.ts';
+import { hashOfPart, HEDGE_MS } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
+
+/** While two uploads of a blob are under way, a spare server waits this long for their progress. */
+const SPARE_MS = 30_000;
 
 export interface BlobSource {
   readonly partCount: number;
@@ -31,8 +34,10 @@ export class BlobUploader {
   }
 
   /** How many of the group's servers have all parts. */
-  copiesOf({ served }: UploadState, partCount: number): number {
-    return this.#context.roster.fileServers.filter((one) => served[one] === partCount).length;
+  copiesOf({ served, silent }: UploadState, partCount: number): number {
+    return this.#context.roster.fileServers.filter(
+      (one) => served[one] === partCount && !silent.includes(one),
+    ).length;
   }
 
   /**
@@ -40,8 +45,9 @@ export class BlobUploader {
    * one also starts when a server stalls. Resolves with whether there are enough copies.
    */
   async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { roster, state } = this.#context;
+    const { isClosed, roster, state } = this.#context;
     const partsAt = (server: string): number => upload.served[server] ?? 0;
+    const progress = (): number => Object.values(upload.served).reduce((a, b) => a + b, 0);
     const copying: Promise<void>[] = [];
     let copies = 0;
     for (const server of roster.fileServers.toSorted((a, b) => partsAt(b) - partsAt(a))) {
@@ -50,14 +56,15 @@ export class BlobUploader {
         (isWhole) => void (copies += Number(isWhole)),
       );
       copying.push(copy);
-      for (let before = -1; before < partsAt(server); await withTimeout(copy, 3 * SILENCE_MS))
-        before = partsAt(server);
+      const stallMs = copying.length < COPIES ? HEDGE_MS * Math.min(3, source.partCount) : SPARE_MS;
+      for (let before = -1; before < progress(); await withTimeout(Promise.all(copying), stallMs))
+        before = progress();
     }
     await Promise.all(copying);
-    const isDone = copies > 0 && copies >= this.copiesNeeded;
-    if (isDone) upload.checkedAt = wallNow();
+    if (isClosed()) return false;
+    if (copies > 0) upload.checkedAt = wallNow();
     state.changed();
-    return isDone;
+    return copies > 0 && copies >= this.copiesNeeded;
   }
 
   async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
@@ -69,6 +76,10 @@ export class BlobUploader {
       if (hash === undefined || isClosed() || !roster.fileServers.includes(server)) return false;
       const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
       const isThere = mayBeThere ? await client.has(server, hash) : false;
+      if (isClosed()) return false;
+      upload.silent = upload.silent
+        .filter((one) => one !== server)
+        .concat(isThere === null ? server : []);
       if (isThere === null) return false;
       if (!isThere) {
         upload.served[server] = index;
@@ -76,8 +87,10 @@ export class BlobUploader {
         state.changed();
         part ??= await source.sealedPart(index);
         if (part === null || (await client.upload(server, hash, part)) !== 'keeps') return false;
+        if (isClosed()) return false;
       }
       upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
+      state.changed();
       source.onProgress();
     }
     return true;

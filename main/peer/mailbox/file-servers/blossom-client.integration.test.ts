@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startTestFileServer } from '../../../platform/test-relay/test-file-server.ts';
-import { BlossomClient, hashOfPart, probeFileServer, SILENCE_MS } from './blossom-client.ts';
+import { BlossomClient, hashOfPart, probeFileServer, HEDGE_MS } from './blossom-client.ts';
 
 const PART = randomBytes(20_000);
 const HASH = await hashOfPart(PART);
@@ -42,12 +42,13 @@ test.each(['lies', 'floods', 'stalls'])(
     const [bad, good] = [await serverWith({ [habit]: true }), await serverWith()];
     const urls = [bad.url, good.url];
     const client = new BlossomClient(urls, randomBytes(32));
+    onTestFinished(() => client.close());
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
     const first = client.download(urls, HASH);
     if (habit === 'stalls') {
       await vi.waitFor(() => expect(bad.requests).toHaveLength(1));
-      vi.advanceTimersByTime(SILENCE_MS);
+      vi.advanceTimersByTime(HEDGE_MS);
     }
     expect([await first, await client.download(urls, HASH)]).toEqual([PART, PART]);
     expect(bad.requests).toHaveLength(1);

@@ -11,18 +11,24 @@ import { hmac, secureRandomBytes } from '../../keys/identity.ts';
 import type { HttpOutcome, HttpRequest } from '../../platform/http.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
+import { withTimeout } from '../../with-timeout.ts';
 
 const TOKEN_KIND = 24_242;
 /** A token is valid from this long before now until this long after it. */
 const TOKEN_MARGIN_MS = 300_000;
-/** A request ends after this long without a byte of the response, … */
-export const SILENCE_MS = 10_000;
-/** … or if it is slower than this: 80 kbit/s. */
+/** A request ends after this long without a byte of the response. */
+const SILENCE_MS = 10_000;
+/** A slower request ends too. This is 80 kbit/s. */
 const BYTES_PER_MS_MIN = 10;
+/** After this much silence the next server is asked as well (a hedged request): a phone may be open only for seconds. */
+export const HEDGE_MS = 2_000;
 /** After a timeout the server is skipped for this long, so that not every file waits for it. */
 const COOLDOWN_MS = 30_000;
 
 type Failure = Exclude<RelayProbe['result'], 'keeps'>;
+
+/** `missing`: every server has answered, and none with the part. `in-doubt`: only some have answered. */
+export type DownloadFailure = 'missing' | 'in-doubt' | 'unreachable';
 
 export async function hashOfPart(part: Uint8Array): Promise<string> {
   return hexOf(await crypto.sha256Async(part));
@@ -42,21 +48,31 @@ export class BlossomClient {
     [this.#allowed, this.#secret] = [allowed, secret];
   }
 
-  /** Tries the fastest server first. `missing`: at least one server has answered, and none with the part. */
-  async download(
-    servers: readonly string[],
-    hash: string,
-  ): Promise<Uint8Array | 'missing' | 'unreachable'> {
+  /** Tries the fastest server first. */
+  async download(servers: readonly string[], hash: string): Promise<Uint8Array | DownloadFailure> {
     const msOf = (server: string): number => this.#downloadMs.get(server) ?? 0;
-    let failure: 'missing' | 'unreachable' = 'unreachable';
-    for (const server of servers.toSorted((a, b) => msOf(a) - msOf(b) || 0)) {
+    const untried = servers.toSorted((a, b) => msOf(a) - msOf(b) || 0);
+    const running = new Map<string, Promise<void>>();
+    const answers: (Uint8Array | Failure)[] = [];
+    let pieces = 0;
+    const ask = async (server: string): Promise<void> => {
       const start = monotonicNow();
-      const part = await this.#get(server, hash);
-      this.#downloadMs.set(server, typeof part === 'string' ? Infinity : monotonicNow() - start);
-      if (typeof part !== 'string') return part;
-      if (part === 'dropping') failure = 'missing';
+      if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
+      const answer = await this.#get(server, hash, () => pieces++);
+      this.#downloadMs.set(server, typeof answer === 'string' ? Infinity : monotonicNow() - start);
+      answers.push(answer);
+      running.delete(server);
+    };
+    while (answers.length < servers.length) {
+      const next = pieces === 0 || running.size === 0 ? untried.shift() : undefined;
+      if (next !== undefined) running.set(next, ask(next));
+      pieces = 0;
+      await withTimeout(Promise.race(running.values()), HEDGE_MS);
+      const part = answers.find((answer) => typeof answer !== 'string');
+      if (part !== undefined) return part;
     }
-    return failure;
+    if (!answers.includes('dropping')) return 'unreachable';
+    return answers.includes('unreachable') ? 'in-doubt' : 'missing';
   }
 
   /** Whether the server says that it has the part; null if it does not answer. */
@@ -70,7 +86,7 @@ export class BlossomClient {
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
     const answer = await this.#authorised(server, hash, { method: 'PUT', headers, body });
     if (typeof answer === 'string') return answer === 'lost' ? 'unreachable' : answer;
-    if (answer.status >= 400) return 'refusing';
+    if (answer.status >= 400) return isTransient(answer.status) ? 'unreachable' : 'refusing';
     const served = await this.#get(server, hash);
     return typeof served === 'string' ? served : 'keeps';
   }
@@ -86,8 +102,8 @@ export class BlossomClient {
     for (const request of this.#running) request.abort();
   }
 
-  async #get(server: string, hash: string): Promise<Uint8Array | Failure> {
-    const answer = await this.#request(server, hash, { method: 'GET', headers: {} });
+  async #get(server: string, hash: string, onData?: () => void): Promise<Uint8Array | Failure> {
+    const answer = await this.#request(server, hash, { method: 'GET', headers: {} }, onData);
     if (typeof answer === 'string' || isTransient(answer.status)) return 'unreachable';
     return (await hashOfPart(answer.body)) === hash ? answer.body : 'dropping';
   }
@@ -123,7 +139,12 @@ export class BlossomClient {
       : send(answer.date, TOKEN_MARGIN_MS);
   }
 
-  async #request(server: string, path: string, fields: Fields): Promise<HttpOutcome> {
+  async #request(
+    server: string,
+    path: string,
+    fields: Fields,
+    onData?: () => void,
+  ): Promise<HttpOutcome> {
     const start = monotonicNow();
     if (this.#isClosed || start < (this.#timedOutAt.get(server) ?? -Infinity) + COOLDOWN_MS)
       return 'lost';
@@ -143,6 +164,7 @@ export class BlossomClient {
       responseBytesMax: PART_BYTES_MAX,
       signal: abort.signal,
       onData: () => {
+        onData?.();
         clearTimeout(timer);
         if (monotonicNow() > deadline) timeOut();
         else timer = setTimeout(timeOut, SILENCE_MS);

@@ -1,7 +1,6 @@
 /** Downloads the wanted files that no connected peer has from the group's servers, and asks the members for those that are not there. */
 import { DIGEST_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
 import { WANTS_MAX } from '../../../../shared/mailbox/blob-section.ts';
-import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { FileMail } from '../../../../shared/mailbox/status.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
@@ -13,6 +12,8 @@ import { fileKeyOf, openPart } from './sealed-blob.ts';
 
 /** One file may be in many messages, each with its own blob. */
 const MESSAGES_MAX = 4;
+/** A new file is probably being uploaded, so it is asked for only after this long, or at the user's request. */
+const UPLOAD_MS = 10 * 60_000;
 
 /** `stopped`: the user, the quota or the disk has ended the download. */
 type Outcome = 'whole' | 'stopped' | 'gone' | 'unreachable';
@@ -31,16 +32,12 @@ export class FileLoader {
   readonly #deps: FileLoaderDeps;
   /** By digest. */
   readonly #failures = new Map<string, 'gone' | 'unreachable'>();
-  #wants: readonly number[] = [];
+  /** The requests that a letter has been made due for in this run. */
+  readonly #announced = new Set<number>();
 
   constructor(deps: FileLoaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
-  }
-
-  /** See `BlobSection.wants`. */
-  get wants(): readonly number[] {
-    return this.#wants;
   }
 
   /** Null unless the file is wanted, and only a server could bring it now. */
@@ -57,29 +54,32 @@ export class FileLoader {
 
   /** Starts the downloads that are due, the smallest first. */
   step(): void {
-    const { announce, files, roster } = this.#deps;
+    const { announce, files, roster, state } = this.#deps;
     const servers = roster.fileServers;
     const wanted = (servers.length === 0 ? [] : files.exchange.wanted)
       .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
       .sort((a, b) => a.size - b.size);
-    const missing: SentFile[] = [];
+    const newestLetter = Math.max(...Object.values(state.data.members).map((one) => one.letterAt));
+    const wants: SentFile[] = [];
     for (const file of wanted) {
-      const { digest, sentAt } = file;
+      const [{ digest, sentAt }, id] = [file, shortIdOf(file.message)];
       const kind = this.mailOf(digest)?.kind;
-      // The holders of a recent file upload it unasked.
-      if (kind === 'gone' || (kind === 'not-uploaded' && ageOf(sentAt) >= RETENTION_MS))
-        missing.push(file);
+      const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
+      const isMissing =
+        kind === 'gone' || (kind === 'not-uploaded' && (isAskedFor || ageOf(sentAt) > UPLOAD_MS));
+      if (isMissing || state.data.blobs.wants.includes(id)) wants.push(file);
+      if (isMissing && !this.#announced.has(id)) {
+        this.#announced.add(id);
+        announce();
+      }
       if (kind !== 'downloading' && kind !== 'gone' && kind !== 'unreachable') continue;
-      const isAskedFor = files.index.files.get(digest)?.isAskedFor;
-      const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor].join();
-      this.jobs.offer(digest, inputs, () => this.#load(digest));
+      const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor, newestLetter];
+      this.jobs.offer(digest, inputs.join(), () => this.#load(digest));
     }
-    const wants = missing
+    state.data.blobs.wants = wants
       .sort((a, b) => b.sentAt - a.sentAt)
       .slice(0, WANTS_MAX)
       .map(({ message }) => shortIdOf(message));
-    if (wants.some((id) => !this.#wants.includes(id))) announce();
-    this.#wants = wants;
   }
 
   /** The first message comes first: later ones may be a member's attempt to crowd it out. */
@@ -118,7 +118,7 @@ export class FileLoader {
       if (files.blobs.holding(digest)?.hasChunk(index) === true) continue;
       const part = await client.download(roster.fileServers, hash);
       if (isStopped()) return 'stopped';
-      if (typeof part === 'string') return part === 'missing' ? 'gone' : part;
+      if (typeof part === 'string') return part === 'unreachable' ? part : 'gone';
       const content = openPart(
         fileKeyOf(file),
         { index, isLast: index === parts.length - 1 },

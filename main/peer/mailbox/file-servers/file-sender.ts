@@ -3,7 +3,7 @@
  * every two days for two weeks, and at any age when a device asks for the file.
  */
 import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
-import { DAY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { HOUR_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { FileMail } from '../../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
@@ -18,13 +18,11 @@ import type { LocalFiles } from '../../files/mail-port.ts';
 import type { Outbox } from '../../node/commands/outbox.ts';
 import type { History } from '../../node/history.ts';
 import { deviceIn, newUpload, type UploadState } from '../blob-state.ts';
-import { ageOf, type BlobContext } from './blob-context.ts';
+import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
 import { fileKeyOf, sealPart } from './sealed-blob.ts';
 
-/** The reference server's sample settings keep untyped blobs for two days. */
-const RECHECK_MS = 2 * DAY_MS;
 /** Other holders leave the first upload to the author for this long. Its app may be older, or reach no server. */
 const AUTHOR_MS = 30_000;
 
@@ -57,7 +55,7 @@ export class FileSender {
     const absent = this.#absent;
     return this.recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
-      const needed = this.jobs.hasFailed(file.message) ? 1 : this.#deps.uploader.copiesNeeded;
+      const needed = this.#wasTried(file) ? 1 : this.#deps.uploader.copiesNeeded;
       return this.#copiesOf(file) < needed || !this.#hasPointer(file);
     }).length;
   }
@@ -73,8 +71,7 @@ export class FileSender {
     const isDue = this.#isLacked(file, this.#absent) && copies < uploader.copiesNeeded;
     if (!isDue)
       return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
-    if (this.jobs.hasFailed(file.message))
-      return { kind: 'refused', copies, receivedBy, awaitedBy };
+    if (this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
     const served = this.#uploadOf(file)?.served ?? {};
     const bytes = roster.fileServers
       .map((server) => Math.min(file.size, (served[server] ?? 0) * FILE_CHUNK_BYTES))
@@ -96,13 +93,16 @@ export class FileSender {
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
     }
     const absent = this.#absent;
+    const wantOf = ({ message }: SentFile): number => wantedAt.get(shortIdOf(message)) ?? 0;
     const due = this.#heldAmong(
       (file) =>
-        (wantedAt.get(shortIdOf(file.message)) ?? 0) > (this.#uploadOf(file)?.checkedAt ?? 0) ||
+        ![0, this.#uploadOf(file)?.servedWant].includes(wantOf(file)) ||
         (isRecent(file) && this.#isCheckDue(file) && this.#isLacked(file, absent)),
     ).filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
     for (const file of due.toSorted((a, b) => a.size - b.size))
-      this.jobs.offer(file.message, servers.join(), () => this.#upload(file));
+      this.jobs.offer(file.message, [...servers, wantOf(file)].join(), () =>
+        this.#upload(file, wantOf(file)),
+      );
   }
 
   /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
@@ -163,6 +163,13 @@ export class FileSender {
     return this.#deps.state.data.blobs.files[message];
   }
 
+  /** Whether an upload of the file has run to its end, with or without success. */
+  #wasTried(file: SentFile): boolean {
+    const hasEnded =
+      (this.#uploadOf(file)?.checkedAt ?? 0) > 0 && !this.jobs.isRunning(file.message);
+    return hasEnded || this.jobs.hasFailed(file.message);
+  }
+
   #copiesOf(file: SentFile): number {
     return this.#deps.uploader.copiesOf(
       this.#uploadOf(file) ?? newUpload(),
@@ -174,7 +181,9 @@ export class FileSender {
     const { directory, self, uploader, wakeWithin } = this.#deps;
     const upload = this.#uploadOf(file);
     if (upload !== undefined) {
-      const isShort = this.#copiesOf(file) < uploader.copiesNeeded;
+      // Later, a missing second copy waits for the next check: each try at a refusing server costs a part's traffic.
+      const isNew = file.author === self && ageOf(file.sentAt) < HOUR_MS;
+      const isShort = this.#copiesOf(file) < (isNew ? uploader.copiesNeeded : 1);
       return isShort || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
     }
     const age = ageOf(file.sentAt);
@@ -192,10 +201,11 @@ export class FileSender {
     );
   }
 
-  async #upload(file: SentFile): Promise<boolean> {
-    const { files, outbox, self, state, uploader, wakeWithin } = this.#deps;
+  async #upload(file: SentFile, wantedAt: number): Promise<boolean> {
+    const { announce, files, outbox, self, state, uploader, wakeWithin } = this.#deps;
     const { author, message, size } = file;
     const upload = (state.data.blobs.files[message] ??= newUpload());
+    const { checkedAt } = upload;
     let pointing: Promise<boolean> | undefined;
     const isStored = await uploader.upload(upload, {
       partCount: fileChunkCount(size),
@@ -203,14 +213,21 @@ export class FileSender {
       sealedPart: (index) => this.#seal(file, index),
       onProgress: () => {
         wakeWithin(0);
+        if (this.#copiesOf(file) === 0) return;
         // One copy is enough for the others to begin, and a page may be closed before the second.
-        if (this.#copiesOf(file) > 0 && !this.#hasPointer(file) && files.index.sent.has(message))
+        this.jobs.moveToBackground(message);
+        if (!this.#hasPointer(file) && files.index.sent.has(message))
           pointing ??= outbox.sendSilently(
             BLOB_POINTER,
             encodeBlobPointer({ target: message, parts: upload.parts }),
           );
       },
     });
+    if (upload.checkedAt !== checkedAt) {
+      upload.servedWant = wantedAt;
+      // A letter makes the device that has asked try again.
+      if (wantedAt > 0 && upload.sentTo.length > 0) announce();
+    }
     return (await pointing) !== false && isStored;
   }
 

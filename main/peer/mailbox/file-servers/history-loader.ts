@@ -11,9 +11,11 @@ import {
   type Letter,
   recipientOf,
 } from '../../../../shared/mailbox/letter.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { GroupState } from '../../node/membership/group-state.ts';
 import type { CoreRunner } from '../../node/runtime/core-runner.ts';
@@ -21,7 +23,8 @@ import { votersIn } from '../../node/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
-import type { BlobContext } from './blob-context.ts';
+import { ageOf, type BlobContext } from './blob-context.ts';
+import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
 import type { PartSpool } from './part-spool.ts';
 import { openPart } from './sealed-blob.ts';
@@ -34,6 +37,9 @@ export interface HistoryLoaderDeps extends BlobContext {
   readonly reader: Pick<MailReader, 'adopt' | 'claimsAmong'>;
   readonly spool: PartSpool;
 }
+
+/** `useless`: the offer is invalid, or brings nothing new. */
+type Failure = DownloadFailure | 'useless';
 
 /** A history that is one hash chain. */
 interface Verified {
@@ -65,15 +71,26 @@ export class HistoryLoader {
     if (offer === null || !offer.to.includes(recipientOf(self))) return;
     if (blobs.offers.some((one) => one.offer.key === offer.key)) return;
     const others = blobs.offers.filter(({ from }) => from !== sender.key);
-    blobs.offers = [...others, { from: sender.key, offer, trustedTo: 0 }];
+    blobs.offers = [...others, { from: sender.key, offer, receivedAt: wallNow(), trustedTo: 0 }];
   }
 
   step(): void {
-    const { core, roster, state } = this.#deps;
-    const [[next], servers] = [state.data.blobs.offers, roster.fileServers.join()];
+    const { core, roster, spool, state } = this.#deps;
+    const [{ blobs }, servers] = [state.data, roster.fileServers.join()];
+    blobs.offers = blobs.offers.filter(
+      (one) => servers !== '' && ageOf(one.receivedAt) < RETENTION_MS,
+    );
+    const [next] = blobs.offers;
+    if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
     // A catch-up over a connection brings the same entries.
-    if (next === undefined || servers === '' || core.replica?.status().progress !== null) return;
-    this.jobs.offer(JOB, servers, () => this.#load(next).finally(() => (this.fraction = null)));
+    if (next === undefined || core.replica?.status().progress !== null) return;
+    const inputs =
+      servers +
+      blobs.offers
+        .map(({ offer }) => offer.key)
+        .sort()
+        .join();
+    this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.fraction = null)));
   }
 
   get #commit(): Seq {
@@ -96,29 +113,29 @@ export class HistoryLoader {
       data.seen = 0;
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
+    // The silent server may come back before another member sends a new offer.
+    const isKept = verified === 'in-doubt' && !data.blobs.offers.some((one) => one.from === from);
+    if (isKept) data.blobs.offers.push(received);
+    if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();
     data.blobs.triedOffer = offerIdOf(offer);
     state.changed();
-    announce();
-    return spool.clear();
+    return !isKept && spool.clear();
   }
 
   /** Reads a part from the spool, or else from a server. */
-  async #runAt(
-    { key, parts }: HistoryOffer,
-    index: number,
-  ): Promise<EntryRun | 'unreachable' | 'useless'> {
+  async #runAt({ key, parts }: HistoryOffer, index: number): Promise<EntryRun | Failure> {
     const { client, isClosed, roster, spool } = this.#deps;
     const hash = parts[index] ?? '';
     const spooled = await spool.read(hash);
     const part = spooled ?? (await client.download(roster.fileServers, hash));
-    if (part === 'unreachable' || isClosed()) return 'unreachable';
-    if (part === 'missing') return 'useless';
+    if (isClosed()) return 'unreachable';
+    if (typeof part === 'string') return part;
     if (spooled === null) await spool.write(hash, part);
     const content = openPart(bytesOfHex(key), { index, isLast: index === parts.length - 1 }, part);
     return (content && decodeRun(content)) ?? 'useless';
   }
 
-  async #verify(offer: HistoryOffer): Promise<Verified | 'unreachable' | 'useless'> {
+  async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
     const { group, reader } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);

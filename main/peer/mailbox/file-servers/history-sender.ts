@@ -20,7 +20,7 @@ import type { CoreRunner } from '../../node/runtime/core-runner.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import { deviceIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
-import { ageOf, type BlobContext } from './blob-context.ts';
+import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { hashOfPart } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
@@ -31,6 +31,8 @@ import { BLOB_KEY_BYTES, sealPart } from './sealed-blob.ts';
 const GAP_ENTRIES_MAX = 200;
 /** The least time between two histories from this peer for one device. Any member can claim to lack everything. */
 const PAUSE_MS = 6 * HOUR_MS;
+/** The least time between two letters that are posted only for their checkpoint. */
+const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
 export interface HistorySenderDeps extends BlobContext {
@@ -46,16 +48,18 @@ export class HistorySender {
   readonly #deps: HistorySenderDeps;
   /** When it is this device's turn to meet a need that all members see; null while there is none. */
   #turnAt: number | null = null;
+  /** The last letter that was made due for its checkpoint. */
+  #shared = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
 
   constructor(deps: HistorySenderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
   }
 
-  /** The offer for the next letter, once its upload has ended with at least one copy. */
+  /** The offer for the next letter, once a server has all of its blob. */
   get offer(): HistoryOffer | null {
     const { offer = null, upload = newUpload() } = this.#unannounced ?? {};
-    if (offer === null || this.jobs.isRunning(JOB)) return null;
+    if (offer === null) return null;
     return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
   }
 
@@ -97,14 +101,20 @@ export class HistorySender {
     const { roster, spool, state, wakeWithin } = this.#deps;
     const { blobs, checkpoint } = state.data;
     if (checkpoint !== null && checkpoint.seq <= this.#commit) blobs.checkpoint = checkpoint;
+    const servers = roster.fileServers.join();
+    if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;
-    for (const one of blobs.histories) if (!this.#isNeeded(one)) this.#discard(one);
+    for (const one of blobs.histories)
+      if (servers === '' || !this.#isNeeded(one)) this.#discard(one);
     if (this.offer !== null) return;
-    const [unannounced, servers] = [this.#unannounced, roster.fileServers.join()];
+    const unannounced = this.#unannounced;
+    if (unannounced === undefined && spool.mayHaveParts)
+      return this.jobs.offer(JOB, '', () => spool.clear());
+    const next =
+      unannounced ??
+      blobs.histories.find(({ madeAt, upload }) => ageOf(upload.checkedAt || madeAt) >= RECHECK_MS);
+    if (next !== undefined) return this.jobs.offer(JOB, servers, () => this.#upload(next));
     if (servers === '') return;
-    if (unannounced !== undefined)
-      return this.jobs.offer(JOB, servers, () => this.#upload(unannounced));
-    if (spool.mayHaveParts) return this.jobs.offer(JOB, '', () => spool.clear());
     const due = this.#dueDevices;
     this.#turnAt =
       due.length === 0 ? null : (this.#turnAt ?? monotonicNow() + turnMsOf(roster.view));
@@ -112,6 +122,23 @@ export class HistorySender {
     if (isFlushing || this.#turnAt <= monotonicNow())
       this.jobs.offer(JOB, '', () => this.#seal(due));
     else wakeWithin(this.#turnAt - monotonicNow());
+  }
+
+  /** Only letters carry checkpoints, and a connected phone needs one to pass the history on later. */
+  #shareCheckpoint(isFlushing: boolean): void {
+    const { announce, core, roster, self } = this.#deps;
+    if (!core.isBound(self) || !roster.isPoster) return;
+    const [{ absent, others }, { at, seq, to }] = [roster, this.#shared];
+    const phones = others
+      .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
+      .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
+      .map(({ member }) => member.key);
+    const isStale = this.#commit - seq > GAP_ENTRIES_MAX;
+    if (!phones.some((key) => isStale || !to.has(key))) return;
+    if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
+      return this.#deps.wakeWithin(CHECKPOINT_MS);
+    this.#shared = { seq: this.#commit, at: monotonicNow(), to: new Set([...to, ...phones]) };
+    announce();
   }
 
   get #commit(): Seq {
@@ -196,18 +223,31 @@ export class HistorySender {
     return true;
   }
 
-  #upload(history: OwnHistory): Promise<boolean> {
-    const { spool, uploader } = this.#deps;
+  /** Also checks an announced history. Its spool is gone by then, so if the servers have lost it, a new one is sealed. */
+  async #upload(history: OwnHistory): Promise<boolean> {
+    const { isClosed, spool, state, uploader, wakeWithin } = this.#deps;
     const { parts } = history.upload;
-    return uploader.upload(history.upload, {
+    const lost = new Set<number>();
+    await uploader.upload(history.upload, {
       partCount: parts.length,
       isRenewal: false,
-      onProgress: () => undefined,
+      onProgress: () => wakeWithin(0),
       sealedPart: async (index) => {
         const part = await spool.read(parts[index] ?? '');
-        if (part === null) this.#discard(history);
+        if (part === null) lost.add(index);
         return part;
       },
     });
+    if (uploader.copiesOf(history.upload, parts.length) > 0) return true;
+    if (lost.size === 0 || isClosed()) return false;
+    this.#discard(history);
+    for (const key of history.to) {
+      const heardAt = state.data.members[key]?.heardAt ?? 0;
+      const joinedAt =
+        this.#deps.roster.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
+      if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
+        deviceIn(state.data.blobs, key).openOffer = null;
+    }
+    return true;
   }
 }

@@ -2,7 +2,9 @@
 import { monotonicNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
-const RUNNING_MAX = 3;
+const FOREGROUND_MAX = 3;
+/** Includes the jobs in the background, and so bounds their memory. */
+const RUNNING_MAX = 16;
 const RETRY_MS = 5_000;
 const RETRY_MS_MAX = 10 * 60_000;
 
@@ -15,6 +17,7 @@ export interface JobPoolOwner {
 export class JobPool {
   readonly #owner: JobPoolOwner;
   readonly #running = new Map<string, Promise<void>>();
+  readonly #foreground = new Set<string>();
   readonly #failed = new Map<
     string,
     { readonly count: number; readonly retryAt: number; readonly inputs: string }
@@ -36,15 +39,21 @@ export class JobPool {
     return this.#failed.has(key);
   }
 
+  /** A running job has done its urgent part, and makes room for another one. */
+  moveToBackground(key: string): void {
+    this.#foreground.delete(key);
+  }
+
   /** Starts `job` if it may run now. It resolves with whether it has succeeded. Changed `inputs` end a backoff. */
   offer(key: string, inputs: string, job: () => Promise<boolean>): void {
     const { log, wakeWithin } = this.#owner;
-    if (this.#running.has(key) || this.#running.size >= RUNNING_MAX) return;
+    const isFull = this.#foreground.size >= FOREGROUND_MAX || this.#running.size >= RUNNING_MAX;
+    if (isFull || this.#running.has(key)) return;
     if (this.#failed.get(key)?.inputs !== inputs) this.#failed.delete(key);
     const { count = 0, retryAt = 0 } = this.#failed.get(key) ?? {};
     if (retryAt > monotonicNow()) return wakeWithin(retryAt - monotonicNow());
     const run = async (): Promise<void> => {
-      // A full disk, for example.
+      // A job throws if the disk is full, for example.
       const isDone = await job().catch((error: unknown) =>
         log.warn('transfer-failed', { why: String(error) }),
       );
@@ -52,8 +61,10 @@ export class JobPool {
       if (isDone === true) this.#failed.delete(key);
       else this.#failed.set(key, { count: count + 1, retryAt: monotonicNow() + backoffMs, inputs });
       this.#running.delete(key);
+      this.#foreground.delete(key);
       wakeWithin(0);
     };
+    this.#foreground.add(key);
     this.#running.set(key, run());
   }
 }

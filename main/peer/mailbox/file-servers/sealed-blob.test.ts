@@ -4,14 +4,18 @@ import { hexOf } from '../../bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
 import { fileKeyOf, openPart, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 
-const KEY = fileKeyOf({ salt: new Uint8Array(16).fill(1), digest: '02'.repeat(32) });
+const KEY = fileKeyOf({
+  message: '01900000-0000-7000-8000-000000000000',
+  salt: new Uint8Array(16).fill(1),
+  digest: '02'.repeat(32),
+});
 const POSITION = { index: 3, isLast: true };
 const HELLO = new TextEncoder().encode('hello');
 
 test('key and part match the test vector, which OpenSSL has computed', () => {
-  expect(hexOf(KEY)).toBe('db5faa843fba96ea384ec20d66aa90084238a8c28beadd3c7cb82934c8178448');
+  expect(hexOf(KEY)).toBe('b018a3974ba7d2d20a07060609de4764aeb095337708ec2e9b1038a869ecafda');
   expect(hexOf(sha256(sealPart(KEY, POSITION, HELLO)))).toBe(
-    '8a547f9507816d2795831cc83328c3712fa19865e6c7c2e9f69e0879bd55780f',
+    'e4704b3ca335d09de9f4011c25425eaa15619cc422a8128a605ac33f13947e47',
   );
 });
 
@@ -26,6 +30,8 @@ test('a part opens only with its key, at its position, and unchanged', () => {
 
 test('sizes are padded to powers of two, and a chunk fits with the largest manifest', () => {
   const sizes = [0, 17_000, 18_000, 33_000, FILE_CHUNK_BYTES + 25 * DIGEST_BYTES];
-  const padded = sizes.map((size) => sealPart(KEY, POSITION, new Uint8Array(size)).length);
+  const padded = sizes.map(
+    (size) => sealPart(KEY, { ...POSITION, index: 0 }, new Uint8Array(size)).length,
+  );
   expect(padded).toEqual([17_408, 17_408, 33_792, 33_792, PART_BYTES_MAX]);
 });

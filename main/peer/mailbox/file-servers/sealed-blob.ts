@@ -2,7 +2,7 @@
  * A sealed blob is a sequence of parts, each stored on a file server under its own SHA-256. They are encrypted with
  * ChaCha20-Poly1305 in the STREAM construction, with the nonces of age: the part's index in 11 bytes, then 1 for the last part.
  *
- *     part = seal(length 4 · content · zeros), padded to 1 KiB more than a power of two, from 16 KiB to 1 MiB
+ *     part = seal(length 4 · content · zeros), padded to 1 KiB more than a power of two, from 16 KiB (later parts: 512 KiB) to 1 MiB
  *
  * Sealing is deterministic, so every holder of a file makes the same parts. A key must therefore never seal two different contents.
  */
@@ -14,9 +14,10 @@ import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex } from '../../bytes.ts';
+import type { SentFile } from '../../files/file-index.ts';
 
-/** Any change of the format needs a new label, or nonces would repeat. */
-const FILE_KEY_LABEL = 'lockstep file blob 1: parts of 1 MiB, padded to 2^n + 1 KiB';
+/** The version fixes part size and padding. Any change of the format needs a new label, or nonces would repeat. */
+const FILE_KEY_LABEL = 'lockstep file blob 1';
 export const BLOB_KEY_BYTES = 32;
 const LENGTH_BYTES = 4;
 const TAG_BYTES = 16;
@@ -30,18 +31,17 @@ export interface PartPosition {
   readonly isLast: boolean;
 }
 
-/** Salt and digest are in the file's record, which every released app erases when the message is deleted. */
-export function fileKeyOf(file: {
-  readonly salt: Uint8Array;
-  readonly digest: string;
-}): Uint8Array {
-  return hkdf(
-    sha256,
-    file.salt,
-    bytesOfHex(file.digest),
-    encodeUtf8(FILE_KEY_LABEL),
-    BLOB_KEY_BYTES,
-  );
+/**
+ * Salt and digest are in the file's record, which every released app erases when the message is deleted. The id keeps a member
+ * from naming the same blob in another message, and so having it deleted.
+ */
+export function fileKeyOf({
+  digest,
+  message,
+  salt,
+}: Pick<SentFile, 'digest' | 'message' | 'salt'>): Uint8Array {
+  const info = encodeUtf8(`${FILE_KEY_LABEL} ${message}`);
+  return hkdf(sha256, salt, bytesOfHex(digest), info, BLOB_KEY_BYTES);
 }
 
 function nonceOf({ index, isLast }: PartPosition): Uint8Array {
@@ -52,7 +52,7 @@ function nonceOf({ index, isLast }: PartPosition): Uint8Array {
 }
 
 export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8Array): Uint8Array {
-  let size = SMALLEST_BYTES;
+  let size = position.index === 0 ? SMALLEST_BYTES : FILE_CHUNK_BYTES / 2;
   while (size + HEADROOM_BYTES < LENGTH_BYTES + content.length + TAG_BYTES) size *= 2;
   assert(size <= FILE_CHUNK_BYTES, 'the content fits a part');
   const part = new Uint8Array(size + HEADROOM_BYTES);

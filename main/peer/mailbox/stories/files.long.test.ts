@@ -3,47 +3,12 @@ import { randomBytes } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import type { Peer } from '../../assembly/peer.ts';
 import { finalAt, until, valueOf } from '../../node/testing/peers.ts';
-import { DAY_MS, letPass, type Person, quit, World } from './testing/world.ts';
+import { DAY_MS, letPass, quit, World } from './testing/world.ts';
+import { countOf, expectFile, expectMail, leaveFile, sendFile } from './testing/blobs.ts';
 
 const FORM = randomBytes(90_000);
 const VIDEO = randomBytes(5 * FILE_CHUNK_BYTES + 7);
-
-async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
-  const intake = await peer.files.take();
-  for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
-    await intake?.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
-  const file = { digest: await intake?.end(), size: bytes.length, name: 'a.bin', media: 'file' };
-  return valueOf(
-    await peer.messages.sendFile(
-      { ...file, width: 0, height: 0, preview: new Uint8Array(0) },
-      { text: '' },
-    ),
-  );
-}
-
-async function leaveFile(sender: Person, bytes: Buffer): Promise<string> {
-  const peer = await sender.startAndRead();
-  const message = await sendFile(peer, bytes);
-  await quit(peer);
-  return message;
-}
-
-async function expectFile(peer: Peer, message: string, bytes: Buffer): Promise<void> {
-  await until(() => expect(peer.files.stateOf(message)?.here).toBe(bytes.length));
-  expect(bytes.equals(await peer.files.read(message, 0, bytes.length))).toBe(true);
-}
-
-function expectMail(peer: Peer, message: string, mail: object): Promise<void> {
-  return until(() => expect(peer.files.stateOf(message)?.mail).toMatchObject(mail));
-}
-
-function countOf({ servers }: World, method: string): number {
-  return servers
-    .flatMap(({ requests }) => requests)
-    .filter((one) => one.method === method && one.status >= 200 && one.status < 300).length;
-}
 
 test('a file arrives without a quorum, its sender learns who has it, and its deletion empties the servers', async () => {
   const world = await World.withFileServers();
@@ -144,14 +109,16 @@ test('a large file waits on a metered connection until it is asked for, and a la
   await expectFile(peer, message, VIDEO);
 });
 
-test('only an admin chooses the servers, and without them nothing is uploaded', async () => {
+test('only an admin chooses the servers, and switching the mailbox off withdraws them', async () => {
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
   let peer = await ben.startAndRead();
   expect(await peer.mailbox.chooseFileServers({ servers: [] })).toMatchObject({ ok: false });
   await quit(peer);
   peer = await ada.startAndRead();
-  await finalAt(peer, peer.mailbox.chooseFileServers({ servers: [] }));
+  for (const relays of [[], world.relays.map(({ url }) => url)])
+    await finalAt(peer, peer.mailbox.chooseRelays({ relays }));
+  await until(() => expect(peer.status().mailbox?.fileServers).toEqual([]));
   await quit(peer);
   await leaveFile(ada, FORM);
   expect(world.servers.flatMap(({ requests }) => requests)).toEqual([]);

@@ -1,52 +1,13 @@
 /** Histories that are too long for letters. */
 import { expect, test } from 'vitest';
-import type { Peer, PeerOptions } from '../../assembly/peer.ts';
-import { finalAt, linkOf, until, valueOf } from '../../node/testing/peers.ts';
-import {
-  DAY_MS,
-  letPass,
-  namesAt,
-  type Person,
-  quit,
-  requestToJoin,
-  World,
-} from './testing/world.ts';
-
-const PHONE = { learner: true };
-
-/** Writes three parts of history, and returns its last entry. */
-async function writeMuch(peer: Peer) {
-  for (let n = 0; n < 600; n++) void peer.messages.sendMessage(`${n} ${'la '.repeat(1_200)}`);
-  await finalAt(peer, peer.messages.sendMessage('the end'));
-  return (await peer.history.entries(peer.status().commit, 1))[0];
-}
+import type { Peer } from '../../assembly/peer.ts';
+import { linkOf, until } from '../../node/testing/peers.ts';
+import { DAY_MS, letPass, namesAt, quit, World } from './testing/world.ts';
+import { admit, oldGroup, PHONE, writeMuch } from './testing/blobs.ts';
 
 async function expectUpTo(peer: Peer, { hash, seq }) {
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(seq));
   expect((await peer.history.entries(seq, 1))[0].hash).toEqual(hash);
-}
-
-async function admit(
-  host: Person,
-  guest: Person,
-  invite: string,
-  given: Partial<PeerOptions> = {},
-) {
-  await requestToJoin(guest, invite, PHONE);
-  const peer = await host.start(given);
-  await until(() => expect(namesAt(peer)).toContain(guest.name));
-  await quit(peer);
-}
-
-async function oldGroup() {
-  const world = await World.withFileServers();
-  const [ada, ben] = [world.person(3, 'Ada'), world.person(2, 'Ben')];
-  const peer = await ada.start();
-  const last = await writeMuch(peer);
-  const { link: invite } = valueOf(await peer.membership.makeInvite({ until: 0, uses: 5 }));
-  await quit(peer);
-  await admit(ada, ben, invite);
-  return { ada, ben, invite, last, world };
 }
 
 test('a phone gets the whole history, and passes it on to the phone that it admits', async () => {

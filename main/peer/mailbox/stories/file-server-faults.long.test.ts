@@ -1,0 +1,239 @@
+/** File servers with short visits, bad servers, wrong clocks and deletions. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { finalAt, linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import { DAY_MS, letPass, type Person, quit, requestToJoin, World } from './testing/world.ts';
+import {
+  admit,
+  countOf,
+  expectFile,
+  expectMail,
+  leaveFile,
+  oldGroup,
+  PHONE,
+  sendFile,
+  writeMuch,
+} from './testing/blobs.ts';
+import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
+import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { createIdentity } from '../../keys/identity.ts';
+
+const FORM = randomBytes(90_000);
+
+function stateOf({ data }: Person) {
+  return JSON.parse(readFileSync(join(data, 'mailbox.json'), 'utf8'));
+}
+
+test('a file is uploaded long before the timeout, although the first server stalls', async () => {
+  const world = await World.withFileServers();
+  const [ada] = await world.pairByMail();
+  world.servers[0].habits.stalls = true;
+  const peer = await ada.startAndRead();
+  await sendFile(peer, randomBytes(900_000));
+  await peer.leave();
+  await ada.start();
+  await until(() => expect(world.servers[1].blobs.size).toBe(1));
+});
+
+test('every file gets a first copy although the second server stalls', async () => {
+  const world = await World.withFileServers();
+  const [ada] = await world.pairByMail();
+  world.servers[1].habits.stalls = true;
+  const peer = await ada.startAndRead();
+  for (let n = 0; n < 5; n++) await sendFile(peer, randomBytes(300_000 + n));
+  await peer.leave();
+  await ada.start();
+  await until(() => expect(world.servers[0].blobs.size).toBe(5));
+});
+
+test('a request is served once, also after the clock is set back', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = await world.pairByMail();
+  const message = await leaveFile(ada, FORM);
+  for (const { blobs } of world.servers) blobs.clear();
+  const peer = await ben.start();
+  await expectMail(peer, message, { kind: 'gone' });
+  await quit(peer);
+  letPass(DAY_MS / 24);
+  world.servers[1].habits.refuses = true;
+  await quit(await ada.startAndRead());
+  world.servers[1].habits.refuses = false;
+  letPass(-DAY_MS / 24);
+  await ada.startAndRead();
+  expect(countOf(world, 'HEAD')).toBeLessThan(10);
+});
+
+test('a history survives a short outage of the only server that has it', async () => {
+  const { ben, invite, last, world } = await oldGroup();
+  world.servers[1].blobs.clear();
+  world.servers[0].habits.requestsLeft = 0;
+  const peer = await ben.start({ invite, ...PHONE });
+  await until(() => expect(world.servers[1].requests.at(-1)).toMatchObject({ status: 404 }));
+  world.servers[0].habits.requestsLeft = undefined;
+  await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
+});
+
+test('a recent file that came over a connection can be fetched again by mail', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = [world.person(2, 'Ada'), world.person(1, 'Ben')];
+  const host = await ada.start();
+  const peer = await ben.start({ invite: await linkOf(host) });
+  await until(() =>
+    expect(host.status()).toMatchObject({ lists: [{ length: 2 }], mailbox: { unreachable: [] } }),
+  );
+  const message = await sendFile(host, FORM);
+  await expectFile(peer, message, FORM);
+  await expectMail(host, message, { kind: 'unneeded', receivedBy: { length: 1 } });
+  await quit(host);
+  await peer.files.free(message, true);
+  await until(() => expect(peer.files.stateOf(message)?.here).toBe(0));
+  peer.files.want(message, true);
+  await expectMail(peer, message, { kind: 'not-uploaded' });
+  await quit(peer);
+  await quit(await ada.startAndRead());
+  expect(countOf(world, 'PUT')).toBe(2);
+});
+
+test('a file no longer counts as stored when both servers are down at its check', async () => {
+  const world = await World.withFileServers();
+  const [ada] = await world.pairByMail();
+  const message = await leaveFile(ada, FORM);
+  for (const { habits } of world.servers) habits.requestsLeft = 0;
+  letPass(5 * DAY_MS);
+  const peer = await ada.startAndRead();
+  await until(() => expect(peer.files.stateOf(message)?.mail?.kind).toBe('refused'));
+});
+
+test('a fork still deletes the history that was uploaded before it', async () => {
+  const { ada, world } = await oldGroup();
+  const peer = await ada.start({ fork: { kind: 'alone' } });
+  await until(() => expect(peer.status().established).toBe(true));
+  await quit(peer);
+  const parts = [...world.servers[0].blobs.keys()].slice(0, 3);
+  letPass(15 * DAY_MS);
+  await ada.startAndRead();
+  await until(() => expect(parts.filter((one) => world.servers[0].blobs.has(one))).toEqual([]));
+});
+
+test('half a history and its key leave the disk when the group gives up its servers', async () => {
+  const { ada, ben, invite, world } = await oldGroup();
+  for (const { habits } of world.servers) habits.requestsLeft = 1;
+  let peer = await ben.start({ invite, ...PHONE });
+  await until(() => expect(existsSync(join(ben.data, 'history-in'))).toBe(true));
+  await quit(peer);
+  peer = await ada.startAndRead();
+  await finalAt(peer, peer.mailbox.chooseFileServers({ servers: [] }));
+  await quit(peer);
+  await quit(await ben.startAndRead(PHONE));
+  letPass(30 * DAY_MS);
+  await quit(await ben.startAndRead(PHONE));
+  expect([stateOf(ben).blobs.offers.length, existsSync(join(ben.data, 'history-in'))]).toEqual([
+    0,
+    false,
+  ]);
+});
+
+test('a history is offered after its first copy, although the second server stalls', async () => {
+  const { ada, invite, last, world } = await oldGroup();
+  const cleo = world.person(1, 'Cleo');
+  world.servers[1].habits.stalls = true;
+  await requestToJoin(cleo, invite, PHONE);
+  const host = await ada.start();
+  await until(() => expect(world.servers[0].blobs.size).toBe(6));
+  await until(async () => {
+    await host.mailbox.flush();
+    expect(stateOf(ada).blobs.histories.map(({ offer }) => offer)).toEqual([null, null]);
+  });
+  await host.leave();
+  const peer = await cleo.start({ invite, ...PHONE });
+  await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
+});
+
+test('a history that waits is renewed after two days, like a file', async () => {
+  const { ada, world } = await oldGroup();
+  for (const { blobs } of world.servers) blobs.clear();
+  letPass(3 * DAY_MS);
+  await ada.startAndRead();
+  await until(() => expect(world.servers[0].blobs.size).toBeGreaterThan(0));
+});
+
+test('a text that is deleted after the sealing does not stay with the newcomer', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben] = [world.person(3, 'Ada'), world.person(2, 'Ben')];
+  let peer = await ada.start();
+  const message = valueOf(await peer.messages.sendMessage('a regretted word'));
+  const last = await writeMuch(peer);
+  const invite = await linkOf(peer);
+  await quit(peer);
+  await admit(ada, ben, invite);
+  peer = await ada.startAndRead();
+  await finalAt(peer, peer.messages.deleteMessage({ message }));
+  await quit(peer);
+  peer = await ben.start({ invite, ...PHONE });
+  await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
+  await quit(peer);
+  const holding = readdirSync(ben.data, { recursive: true, withFileTypes: true }).filter(
+    (one) =>
+      one.isFile() && readFileSync(join(one.parentPath, one.name)).includes('a regretted word'),
+  );
+  expect(holding.map(({ name }) => name)).toEqual([]);
+});
+
+test('a phone that got its log over a connection passes the history on', async () => {
+  const world = await World.withFileServers();
+  const [ada, ben, cleo] = [
+    world.person(3, 'Ada'),
+    world.person(2, 'Ben'),
+    world.person(1, 'Cleo'),
+  ];
+  const host = await ada.start();
+  const { link: invite } = valueOf(await host.membership.makeInvite({ until: 0, uses: 5 }));
+  const guest = await ben.start({ invite, ...PHONE });
+  await until(() => expect(guest.status().mailbox?.state).toBe('on'));
+  const last = await writeMuch(host);
+  await until(() => expect(guest.status().commit).toBeGreaterThanOrEqual(last.seq));
+  await quit(host);
+  await quit(guest);
+  await admit(ben, cleo, invite, PHONE);
+  await quit(await cleo.startAndRead({ invite, ...PHONE }));
+  await quit(await ben.startAndRead(PHONE));
+  const peer = await cleo.start(PHONE);
+  await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
+});
+
+test('no entry is adopted without a trusted checkpoint for that very history', async () => {
+  const { ada, ben, invite, world } = await oldGroup();
+  for (const { habits } of world.servers) habits.requestsLeft = 0;
+  const peer = await ben.start({ invite, ...PHONE });
+  await until(() => expect(stateOf(ben).blobs.offers).toHaveLength(1));
+  await quit(peer);
+  for (const { habits } of world.servers) habits.requestsLeft = undefined;
+  for (const relay of world.relays) await relay.close();
+  const state = stateOf(ben);
+  const [{ offer }] = state.blobs.offers;
+  const genuine = offer.checkpoint;
+  const signedBy = (identity, hash) => {
+    const signed = checkpointSignedBytes(bytesOfHex(state.group), {
+      seq: genuine.seq,
+      hash: bytesOfHex(hash),
+    });
+    return { ...genuine, hash, by: identity.publicKey, signature: hexOf(identity.sign(signed)) };
+  };
+  const commitWith = async (checkpoint) => {
+    Object.assign(offer, { checkpoint });
+    writeFileSync(
+      join(ben.data, 'mailbox.json'),
+      JSON.stringify({ ...state, blobs: { ...state.blobs, welcomedBy: [] } }),
+    );
+    const loading = await ben.start(PHONE);
+    await until(() => expect(stateOf(ben).blobs.offers).toEqual([]));
+    await loading.close();
+    return loading.status().commit;
+  };
+  expect(await commitWith({ ...genuine, signature: '00'.repeat(64) })).toBe(0);
+  expect(await commitWith(signedBy(createIdentity(), genuine.hash))).toBe(0);
+  expect(await commitWith(signedBy((await ada.keys()).identity, '11'.repeat(32)))).toBe(0);
+  expect(await commitWith(genuine)).toBe(genuine.seq);
+});
