@@ -43,7 +43,7 @@ type Failure = DownloadFailure | 'useless';
 
 /** A history that is one hash chain. */
 interface Verified {
-  /** The checkpoints that agree with it, in log order. */
+  /** The voters' checkpoints that agree with the history, in log order. */
   readonly claims: readonly Pick<SignedClaim, 'by' | 'seq'>[];
   /** The last seq of each part. */
   readonly ends: readonly Seq[];
@@ -136,16 +136,15 @@ export class HistoryLoader {
   }
 
   async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
-    const { group, reader } = this.#deps;
+    const { core, group, reader } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
     const signed = group.current && checkpointSignedBytes(group.current.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
-    const [claims, ends, voterSets]: [Verified['claims'][number][], Seq[], Map<Seq, string>] = [
-      [],
-      [],
-      new Map(),
-    ];
+    const claims: Verified['claims'][number][] = [];
+    const ends: Seq[] = [];
+    const voterSets = new Map<Seq, string>();
+    const voters = new Set<PeerKey>();
     let last: Entry | undefined;
     for (const index of offer.parts.keys()) {
       const run = await this.#runAt(offer, index);
@@ -156,15 +155,18 @@ export class HistoryLoader {
       last = run.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
       if (!records.every((one) => group.signatures?.isIntact(one) === true)) return 'useless';
-      for (const one of run.entries)
-        if (one.kind === 'voters') voterSets.set(one.seq, hexOf(one.hash));
+      for (const one of run.entries.filter(({ kind }) => kind === 'voters')) {
+        voterSets.set(one.seq, hexOf(one.hash));
+        for (const { key } of votersIn(one)) voters.add(key);
+      }
       for (const one of reader.claimsAmong(records))
         if (voterSets.get(one.seq) === hexOf(one.hash)) claims.push({ by: one.by, seq: one.seq });
       ends.push(last.seq);
       this.#report((index + 1) / offer.parts.length / 2);
     }
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
-    return { claims: [...claims, { by, seq }], ends };
+    claims.push({ by, seq });
+    return { claims: claims.filter((one) => voters.has(one.by) || core.isBound(one.by)), ends };
   }
 
   /** An empty log knows no voters. It believes the founder, and the members that its welcome came from or named as signers. */
