@@ -45,10 +45,10 @@ export function boundHeap(): void {
 /** Digests of the downloads in progress. */
 const downloads = new Set<string>();
 
-/** Relaxes the heap limit while any download is in progress. */
-export function adjustHeapForDownload({ digest, isWanted, sources }: FileState): void {
+/** Relaxes the heap limit while any download from a peer is in progress. */
+export function adjustHeapForDownload({ digest, isWanted, mail, sources }: FileState): void {
   const before = downloads.size;
-  if (isWanted && sources > 0) downloads.add(digest);
+  if (isWanted && sources > 0 && mail?.kind !== 'downloading') downloads.add(digest);
   else downloads.delete(digest);
   if (downloads.size === before) return;
   growBy(downloads.size > 0 ? FILE_GROWTH_PERCENT : OLD_GROWTH_PERCENT);

@@ -28,14 +28,14 @@ export function sealedBlobs(): FuzzTarget {
   const plaintext = concatBytes(length, content, new Uint8Array(8));
   const valid = seal(plaintext);
   assertInvariant(
-    decodeRun(openPart(KEY, FIRST, valid) ?? length) !== null,
+    decodeRun(openPart(KEY, FIRST, valid.slice()) ?? length) !== null,
     'a valid part is refused',
   );
   return {
     draw: mutatedInputs({ valid: [[valid], [plaintext]] }),
     check: ([bytes = length]) => {
       assertInvariant(
-        openPart(KEY, FIRST, bytes) === null || bytesEqual(bytes, valid),
+        openPart(KEY, FIRST, Uint8Array.from(bytes)) === null || bytesEqual(bytes, valid),
         'an altered part opens',
       );
       const opened = openPart(KEY, FIRST, seal(bytes));

@@ -67,33 +67,48 @@ export class BlobUploader {
     return copies > 0 && copies >= this.copiesNeeded;
   }
 
+  /** Each part is read back while the next one is sent. */
   async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { client, isClosed, roster, state } = this.#context;
-    for (let index = 0; index < source.partCount; index++) {
-      let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
-      if (part) upload.parts[index] = await hashOfPart(part);
-      const hash = upload.parts[index];
-      if (hash === undefined || isClosed() || !roster.fileServers.includes(server)) return false;
-      const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
-      const isThere = mayBeThere ? await client.has(server, hash) : false;
-      if (isClosed()) return false;
-      upload.silent = upload.silent
-        .filter((one) => one !== server)
-        .concat(isThere === null ? server : []);
-      if (isThere === null) return false;
-      if (!isThere) {
-        upload.served[server] = index;
-        if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
-        state.changed();
-        part ??= await source.sealedPart(index);
-        if (part === null || (await client.upload(server, hash, part)) !== 'keeps') return false;
-        if (isClosed()) return false;
-      }
+    const { client, isClosed, state } = this.#context;
+    const confirm = async (index: number, isSent: boolean): Promise<boolean> => {
+      const result = isSent ? await client.readBack(server, upload.parts[index] ?? '') : 'keeps';
+      if (result !== 'keeps' || isClosed()) return false;
       upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
       state.changed();
       source.onProgress();
+      return true;
+    };
+    let confirmed = Promise.resolve(true);
+    for (let index = 0; index < source.partCount; index++) {
+      const outcome = await this.#sendPart(server, index, upload, source);
+      if (!(await confirmed) || outcome === 'failed') return false;
+      confirmed = confirm(index, outcome === 'sent');
     }
-    return true;
+    return confirmed;
+  }
+
+  async #sendPart(
+    server: string,
+    index: number,
+    upload: UploadState,
+    source: BlobSource,
+  ): Promise<'failed' | 'present' | 'sent'> {
+    const { client, isClosed, roster, state } = this.#context;
+    let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
+    if (part) upload.parts[index] = await hashOfPart(part);
+    const hash = upload.parts[index];
+    if (hash === undefined || !roster.fileServers.includes(server)) return 'failed';
+    const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
+    const isThere = mayBeThere ? await client.has(server, hash) : false;
+    if (isClosed()) return 'failed';
+    upload.silent = upload.silent.filter((one) => one !== server);
+    if (isThere === null) upload.silent.push(server);
+    if (isThere !== false) return isThere === true ? 'present' : 'failed';
+    upload.served[server] = Math.min(index, upload.served[server] ?? 0);
+    if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
+    state.changed();
+    part ??= await source.sealedPart(index);
+    return part !== null && (await client.upload(server, hash, part)) === null ? 'sent' : 'failed';
   }
 
   /** Queues the deletion of a blob whose upload has ended. */

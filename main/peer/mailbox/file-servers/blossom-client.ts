@@ -81,12 +81,16 @@ export class BlossomClient {
     return typeof answer === 'string' || isTransient(answer.status) ? null : answer.status === 200;
   }
 
-  /** Uploads a part, and reads it back. */
-  async upload(server: string, hash: string, body: Uint8Array): Promise<RelayProbe['result']> {
+  /** Resolves with null if the server has acknowledged the part. Only {@link readBack} shows that it is kept. */
+  async upload(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
     const answer = await this.#authorised(server, hash, { method: 'PUT', headers, body });
     if (typeof answer === 'string') return answer === 'lost' ? 'unreachable' : answer;
     if (answer.status >= 400) return isTransient(answer.status) ? 'unreachable' : 'refusing';
+    return null;
+  }
+
+  async readBack(server: string, hash: string): Promise<RelayProbe['result']> {
     const served = await this.#get(server, hash);
     return typeof served === 'string' ? served : 'keeps';
   }
@@ -194,7 +198,7 @@ export async function probeFileServer(
     new Uint8Array(0),
   );
   const hash = await hashOfPart(part);
-  const result = await client.upload(url, hash, part);
+  const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash));
   if (result === 'keeps') await client.delete(url, hash);
   return { url, result };
 }

@@ -125,7 +125,9 @@ export class FileLoader {
         part,
       );
       if (content === null) return 'gone';
-      const manifest = content.slice(0, index === 0 ? parts.length * DIGEST_BYTES : 0);
+      const manifest = Uint8Array.from(
+        content.subarray(0, index === 0 ? parts.length * DIGEST_BYTES : 0),
+      );
       let result = index === 0 ? await files.downloads.begin(digest, size, manifest) : 'stored';
       if (result === 'stored')
         result = await files.blobs.put(digest, index, content.subarray(manifest.length));

@@ -21,7 +21,7 @@ test('key and part match the test vector, which OpenSSL has computed', () => {
 
 test('a part opens only with its key, at its position, and unchanged', () => {
   const part = sealPart(KEY, POSITION, HELLO);
-  expect(openPart(KEY, POSITION, part)).toEqual(HELLO);
+  expect(openPart(KEY, POSITION, part.slice())).toEqual(HELLO);
   expect(openPart(new Uint8Array(32), POSITION, part)).toBeNull();
   expect(openPart(KEY, { index: 2, isLast: true }, part)).toBeNull();
   expect(openPart(KEY, { index: 3, isLast: false }, part)).toBeNull();

@@ -61,14 +61,16 @@ export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8
   return chacha20poly1305(key, nonceOf(position)).encrypt(part.subarray(0, -TAG_BYTES), part);
 }
 
-/** Null unless the part was sealed with this key for this position. */
+/** Decrypts in place. Null unless the part was sealed with this key for this position. */
 export function openPart(
   key: Uint8Array,
   position: PartPosition,
   part: Uint8Array,
 ): Uint8Array | null {
   try {
-    const r = new ByteReader(chacha20poly1305(key, nonceOf(position)).decrypt(part));
+    const r = new ByteReader(
+      chacha20poly1305(key, nonceOf(position)).decrypt(part, part.subarray(0, -TAG_BYTES)),
+    );
     const content = r.bytes(r.u32());
     return r.error === null ? content : null;
   } catch {
