@@ -383,14 +383,16 @@ export class Mailbox {
     if (state === null || this.#isClosed) return;
     this.#applyOption();
     if (!this.#takesPart) await this.#withdrawKeys();
-    if (this.#service !== null && !this.#shouldRun) {
-      await this.#service.close();
-      await this.#service.blobs.clearSpools();
-      this.#service = null;
-    } else if (this.#service === null && this.#shouldRun) {
-      await this.#start(state);
-    }
+    // The group may switch again while the service starts or stops.
+    while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)
+      await (this.#service === null ? this.#start(state) : this.#stop(this.#service));
     this.#report();
+  }
+
+  async #stop(service: MailService): Promise<void> {
+    await service.close();
+    await service.blobs.clearSpools();
+    this.#service = null;
   }
 
   async #start(state: MailStore): Promise<void> {
