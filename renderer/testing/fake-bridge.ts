@@ -57,7 +57,7 @@ export interface FakeAnswers {
   code: SafetyNumber;
   findings: readonly Finding[];
   probes: readonly RelayProbe[];
-  /** The answer to `chooseRelays`. */
+  /** The answer to `chooseRelays` and `chooseFileServers`. */
   relayChoice: Result<null, PeerError>;
   hasTray: boolean;
   /** Download states, by message. */
@@ -172,6 +172,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     runDiagnostics: () => answers.findings,
     probeRelays: () => answers.probes,
     chooseRelays: () => answers.relayChoice,
+    chooseFileServers: () => answers.relayChoice,
     readInvite: () => answers.invite,
     sendMessage: ({ re, text }) => send(text, re),
     loadRows: ({ from, limit }) => load(from, limit),

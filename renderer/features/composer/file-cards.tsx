@@ -5,6 +5,9 @@ import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
@@ -30,6 +33,7 @@ export function FileCards({ files }: { readonly files: readonly DraftAttachment[
         <>
           <CardList files={waiting} />
           <LocationNote files={waiting} />
+          {waiting.some(({ file }) => file.size > MAILED_FILE_BYTES_MAX) && <TooLargeNote />}
         </>
       )}
     </>
@@ -92,6 +96,17 @@ function LocationNote({ files }: { readonly files: readonly DraftAttachment[] })
         <span role="alert">{t.files.keepsPlace(sanitizeLine(kept.file.name), more.length)}</span>
       )}
     </div>
+  );
+}
+
+/** Without the mailbox everything needs a connection, so there is nothing to point out. */
+function TooLargeNote() {
+  const { host } = useCapabilities();
+  if (!useChat(({ status }) => usesMailbox(status))) return null;
+  return (
+    <p className="file-place" role="status">
+      {t.delivery.tooLarge[host === 'browser' ? 'inBrowser' : 'inApp']}
+    </p>
   );
 }
 

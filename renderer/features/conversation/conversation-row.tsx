@@ -8,7 +8,7 @@ import type { ProtocolRun } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { isFileLocalOnly, isLocalOnly, isReadByAll } from '../../store/conversation/holders.ts';
-import { mailProgressOf } from '../../store/conversation/mail-progress.ts';
+import { describeUpload, mailProgressOf } from '../../store/conversation/mail-progress.ts';
 import {
   awaitedBy,
   continuesGroup,
@@ -116,13 +116,15 @@ function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   const isHeldBack = mail === null && author === self && isLocalOnly(chat, row);
   const digest = row.content.kind === 'text' ? row.content.file?.digest : undefined;
   const file = digest === undefined ? undefined : chat.files.get(digest);
+  const isUndelivered = author === self && file !== undefined && isFileLocalOnly(chat.status, file);
   return {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
     state,
     isHeldBack,
     ...mail,
-    isUndelivered: author === self && file !== undefined && isFileLocalOnly(chat.status, file),
+    isUndelivered,
+    uploadNote: isUndelivered ? describeUpload(file.mail) : null,
     repairs: file?.repairs ?? 0,
     isRead: author === self && seq !== null && isReadByAll(chat, seq),
     awaited: awaitedBy(chat, isHeldBack ? 'unsent' : state),

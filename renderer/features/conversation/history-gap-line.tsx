@@ -5,6 +5,8 @@ import './history-gap-line.css';
 
 export function HistoryGapLine() {
   const words = useChat(({ status }) => {
+    const fraction = status?.mailbox?.historyFraction;
+    if (fraction !== undefined) return t.conversation.earlierLoading(Math.floor(100 * fraction));
     const progress = status?.progress ?? null;
     if (progress === null) return t.conversation.earlierMissing;
     const share = Math.min(1, progress.at / Math.max(1, progress.target));

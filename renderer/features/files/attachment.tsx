@@ -18,6 +18,7 @@ import {
   SaveButton,
   type AttachmentStateProps,
   PictureProgress,
+  TileUpload,
   useFileState,
 } from './transfer.tsx';
 import { useDragOut } from './use-drag-out.ts';
@@ -100,6 +101,7 @@ function Picture(props: AttachmentStateProps) {
         </button>
       )}
       {isMissing && <PictureProgress {...props} state={state} />}
+      <TileUpload {...props} />
       {drawn === 'never' && isDownloaded(state) && (
         <div className="picture-state">
           <SaveButton {...props} />

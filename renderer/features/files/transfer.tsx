@@ -1,10 +1,11 @@
 /** Download progress of an attachment, and the buttons to download, cancel and save it. */
-import { ArrowDownToLine, CloudOff, X } from 'lucide-react';
+import { ArrowDownToLine, CloudOff, CloudUpload, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
 import { awaitedHolders } from '../../store/conversation/holders.ts';
+import { describeUpload } from '../../store/conversation/mail-progress.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -41,7 +42,8 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
     hasAsked.current = true;
     void fetchFile({ message, isOn: true });
   }, [comesAlone, fetchFile, isMissing, message]);
-  return state;
+  // A file that waits for an unmetered connection gets the same button as one that the user has not asked for.
+  return state?.mail?.kind === 'metered' ? { ...state, isWanted: false } : state;
 }
 
 export type AttachmentStateProps = AttachmentProps & { readonly state: FileState | undefined };
@@ -52,6 +54,13 @@ export function isDownloaded(state: FileState | undefined): boolean {
 
 function isWaitingForSource({ isWanted, sources }: FileState): boolean {
   return isWanted && sources === 0;
+}
+
+/** Why the file servers don't bring a wanted file now, and what will. Null if they do, or play no part. */
+function describeMailWait({ mail }: FileState): string | null {
+  const kind = mail?.kind;
+  const isWaiting = kind === 'gone' || kind === 'not-uploaded' || kind === 'unreachable';
+  return isWaiting ? t.delivery.download[kind] : null;
 }
 
 export function SaveButton({ isTabbable, message }: AttachmentProps) {
@@ -117,6 +126,8 @@ export function DownloadRing({ isTabbable, message, state: { here, size } }: Tra
 /** Says when a picture that no connected peer has will come. */
 function useLaterNote({ file, reduced, state }: TransferProps): string {
   const awaited = useChat(({ status }) => awaitedHolders(status, state));
+  const byMail = describeMailWait(state);
+  if (byMail !== null) return byMail;
   const hasCopy = reduced !== undefined || file.preview.length > 0;
   if (hasCopy) return t.files.fullSizeLater(awaited);
   return awaited === '' ? t.files.notYet : t.files.pictureLater(awaited);
@@ -151,17 +162,24 @@ export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
   const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
   const isCutOff = useChat(isPageCutOff);
-  // Routers may forbid a connection to members who are online.
-  if (isCutOff) return <span className="transfer-nobody">{t.files.needsConnection}</span>;
-  // No source yet, but a peer may answer soon.
-  if (sources === 0) {
-    return (
-      <span className="transfer-nobody" title={t.files.nobodyHint}>
-        {awaited === '' ? t.files.nobody : t.delivery.waitsFor(awaited)}
-      </span>
-    );
-  }
-  return <span>{t.files.coming(here, size)}</span>;
+  if (sources > 0) return <span>{t.files.coming(here, size)}</span>;
+  const byPeer = awaited === '' ? t.files.nobody : t.delivery.waitsFor(awaited);
+  // Routers may forbid a page's connection to members who are online.
+  const reason = describeMailWait(of) ?? (isCutOff ? t.files.needsConnection : null);
+  return (
+    <span className="transfer-nobody" title={reason === null ? t.files.nobodyHint : undefined}>
+      {of.mail?.kind === 'too-large' && `${t.delivery.tooLarge.note} `}
+      {reason ?? byPeer}
+    </span>
+  );
+}
+
+/** An album has one tick, so each of its pictures shows its own upload. */
+export function TileUpload({ isTile, state }: AttachmentStateProps) {
+  if (isTile !== true || state?.isUndelivered !== true) return null;
+  const note = describeUpload(state.mail);
+  if (note === null) return null;
+  return <CloudUpload className="picture-later" aria-label={note} />;
 }
 
 export function DownloadButton({ isTabbable, message, state: { isWanted, size } }: TransferProps) {

@@ -2,6 +2,8 @@
 import { Globe, Wifi } from 'lucide-react';
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { explainMailbox } from '../mailbox/use-mailbox.ts';
 import './location-question.css';
 
 /** The choice that works from anywhere comes first. */
@@ -18,9 +20,10 @@ export function LocationQuestion(props: {
   readonly onAnswer: (answer: InviteReach) => void;
 }) {
   const { answer, isBusy, onAnswer } = props;
+  const explained = useChat(explainMailbox);
   const hintFor = (place: InviteReach): string =>
     place === 'elsewhere' && props.hasMailbox
-      ? `${t.invite.places[place].hint} ${t.mailbox.explained}`
+      ? `${t.invite.places[place].hint} ${explained}`
       : t.invite.places[place].hint;
   return (
     <fieldset className="friends" data-answered={answer !== null}>

@@ -9,7 +9,7 @@ import { isLanOnlyLink } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
-import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
+import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
@@ -27,10 +27,11 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
 /** On the site a browser is reached only through the mailbox, so an invitation without it would lead nowhere. */
 function MailboxFirst() {
   const { isBusy, problem, switchOn } = useMailboxCommand();
+  const explained = useChat(explainMailbox);
   if (isBusy) return <Probing />;
   return (
     <div className="page-invite">
-      <p>{t.mailbox.explained}</p>
+      <p>{explained}</p>
       {problem !== '' && <p role="alert">{problem}</p>}
       <button type="button" className="button button-primary" onClick={switchOn}>
         {t.mailbox.switchOn}

@@ -1,9 +1,10 @@
-/** The mailbox's settings: its relays, the admins' choices for the group, and each member's own opt-out. */
-import { useState } from 'react';
+/** The mailbox's settings: its relays and file servers, the admins' choices for the group, and each member's own opt-out. */
+import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
-import type { RelayStatus } from '../../../shared/mailbox/status.ts';
+import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
+import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -13,6 +14,7 @@ import { MailboxStanding } from './mailbox-section.tsx';
 import { Probing } from './relay-probes.tsx';
 import {
   adminNames,
+  explainMailbox,
   isMailboxAvailable,
   mayChooseRelays,
   useMailboxCommand,
@@ -22,8 +24,10 @@ import './mailbox.css';
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
+  const explained = useChat(explainMailbox);
   if (status === null) return null;
   const { mailbox } = status;
+  const mayChoose = mayChooseRelays(status) && canSendToGroup(status);
   return (
     <Dialog title={t.mailbox.title} onClose={onClose}>
       <div className="mailbox-standing" role="status">
@@ -33,17 +37,18 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
         )}
       </div>
       <div className="field-hint mailbox-standing">
-        <p>{t.mailbox.explained}</p>
+        <p>{explained}</p>
         <p>{t.mailbox.serversSee}</p>
         <p>{t.mailbox.noPromise}</p>
       </div>
       {mailbox?.state === 'on' && <RelayList relays={mailbox.relays} />}
       {!isAvailable && <p>{t.mailbox.unavailable}</p>}
-      {mayChooseRelays(status) && canSendToGroup(status) ? (
+      {mayChoose ? (
         <AdminChoices status={status} isAvailable={isAvailable} />
       ) : (
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
+      {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
       {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
     </Dialog>
   );
@@ -66,7 +71,6 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
   const { mailbox } = props.status;
   const { chooseRelays, switchMailboxOff } = useActions();
   const { isBusy, problem, run, switchOn } = useMailboxCommand();
-  const [own, setOwn] = useState('');
   // Choosing relays probes them, which an app that has opted out must not do.
   const mayProbe = props.isAvailable && mailbox?.state !== 'opted-out';
   return (
@@ -89,35 +93,107 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
         )}
       </div>
       {mayProbe && (
-        <details className="mailbox-own">
-          <summary>{t.mailbox.own.title}</summary>
-          <form
-            onSubmit={(event) => {
-              event.preventDefault();
-              void run(() => chooseRelays({ own }));
-            }}
-          >
-            <Field
-              mono
-              label={t.mailbox.own.field}
-              hint={t.mailbox.own.hint}
-              value={own}
-              onChange={setOwn}
-            />
-            <button
-              type="submit"
-              className="button"
-              disabled={own.trim() === ''}
-              aria-disabled={isBusy}
-            >
-              {t.mailbox.own.use}
-            </button>
-          </form>
-        </details>
+        <OwnServers
+          words={t.mailbox.own}
+          isBusy={isBusy}
+          onUse={(own) => void run(() => chooseRelays({ own }))}
+        />
       )}
       {isBusy && <Probing />}
       {problem !== '' && <p role="alert">{problem}</p>}
     </>
+  );
+}
+
+function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoose: boolean }) {
+  const { fileServers = [] } = props.mailbox;
+  const title = useId();
+  const isOn = fileServers.length > 0;
+  return (
+    <section className="mailbox-standing" aria-labelledby={title}>
+      <h3 className="section-title" id={title}>
+        {t.mailbox.files.title}
+      </h3>
+      <p>{isOn ? t.mailbox.files.on : t.mailbox.files.off}</p>
+      {isOn && (
+        <ul className="mailbox-relays">
+          {fileServers.map((url) => (
+            <li key={url} className="mono">
+              {url.replace('https://', '')}
+            </li>
+          ))}
+        </ul>
+      )}
+      {props.mayChoose && <FileServerChoices isOn={isOn} />}
+    </section>
+  );
+}
+
+function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
+  const { chooseFileServers, switchFileServersOff } = useActions();
+  const { hasFileServers } = useCapabilities();
+  const { isBusy, problem, run } = useMailboxCommand();
+  const choose = (own: string | null): void => void run(() => chooseFileServers({ own }));
+  const words = t.mailbox.files;
+  return (
+    <>
+      {hasFileServers && !isOn && <p className="field-hint">{words.offer}</p>}
+      <div className="mailbox-buttons">
+        {hasFileServers && (
+          <button
+            type="button"
+            className="button"
+            aria-disabled={isBusy}
+            onClick={() => choose(null)}
+          >
+            {isOn ? words.chooseAgain : words.switchOn}
+          </button>
+        )}
+        {isOn && (
+          <button
+            type="button"
+            className="button"
+            aria-disabled={isBusy}
+            onClick={() => void run(() => switchFileServersOff())}
+          >
+            {words.switchOff}
+          </button>
+        )}
+      </div>
+      <OwnServers words={words.own} isBusy={isBusy} onUse={choose} />
+      {isBusy && <Probing />}
+      {problem !== '' && <p role="alert">{problem}</p>}
+    </>
+  );
+}
+
+function OwnServers(props: {
+  readonly words: typeof t.mailbox.files.own;
+  readonly isBusy: boolean;
+  readonly onUse: (addresses: string) => void;
+}) {
+  const { isBusy, onUse, words } = props;
+  const [own, setOwn] = useState('');
+  return (
+    <details className="mailbox-own">
+      <summary>{words.title}</summary>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          onUse(own);
+        }}
+      >
+        <Field mono label={words.field} hint={words.hint} value={own} onChange={setOwn} />
+        <button
+          type="submit"
+          className="button"
+          disabled={own.trim() === ''}
+          aria-disabled={isBusy}
+        >
+          {t.mailbox.own.use}
+        </button>
+      </form>
+    </details>
   );
 }
 

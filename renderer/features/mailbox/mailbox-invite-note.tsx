@@ -5,6 +5,7 @@ import { Probing } from './relay-probes.tsx';
 import {
   adminNames,
   canSwitchMailboxOn,
+  explainMailbox,
   isMailboxAvailable,
   useMailboxCommand,
 } from './use-mailbox.ts';
@@ -16,12 +17,13 @@ export function MailboxInviteNote({ failure }: { readonly failure: string }) {
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
   const maySwitch = useChat(canSwitchMailboxOn);
+  const explained = useChat(explainMailbox);
   if (status === null || status.mailbox !== undefined || !isAvailable) return null;
   if (!maySwitch) return <p className="field-hint">{t.mailbox.askAdmin(adminNames(status))}</p>;
   if (isBusy) return <Probing />;
   return (
     <p className="field-hint" role="status">
-      {problem || failure || t.mailbox.explained}{' '}
+      {problem || failure || explained}{' '}
       <button type="button" className="link-button" onClick={switchOn}>
         {t.mailbox.switchOn}
       </button>

@@ -5,7 +5,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerNote } from '../composer/composer-note.tsx';
-import { canSwitchMailboxOn, useMailboxCommand } from './use-mailbox.ts';
+import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from './use-mailbox.ts';
 
 export function isMailboxOffered(state: ChatState): boolean {
   const isElsewhere = state.status !== null && state.status.anywhere !== 'off';
@@ -17,10 +17,11 @@ export function isMailboxOffered(state: ChatState): boolean {
 export function MailboxOffer() {
   const { chooseRelays, dismissMailboxOffer } = useActions();
   const { isBusy, problem, run } = useMailboxCommand();
+  const explained = useChat(explainMailbox);
   if (!useChat(isMailboxOffered)) return null;
   return (
     <ComposerNote Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
-      {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${t.mailbox.explained}`}{' '}
+      {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${explained}`}{' '}
       <button
         type="button"
         className="link-button"

@@ -1,5 +1,6 @@
 /** The selected group's mailbox: its status, and the commands that change it. */
 import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -16,6 +17,16 @@ export function canSwitchMailboxOn(state: ChatState): boolean {
   const { status } = state;
   const isOff = status?.mailbox === undefined;
   return isOff && isMailboxAvailable(state) && mayChooseRelays(status) && canSendToGroup(status);
+}
+
+/** What the mailbox puts on servers, or would if this app switched it on. */
+export function explainMailbox({ app, status }: ChatState): string {
+  const mailbox = status?.mailbox;
+  const hasFiles =
+    mailbox === undefined
+      ? app.capabilities.hasFileServers
+      : (mailbox.fileServers ?? []).length > 0;
+  return hasFiles ? t.mailbox.explainedWithFiles : t.mailbox.explained;
 }
 
 export function adminNames(status: PeerStatus): readonly string[] {

@@ -3,11 +3,11 @@ import { Eye } from 'lucide-react';
 import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
-import { isCurrentMember, type PeerKey } from '../../../shared/model.ts';
+import { isCurrentMember, type PeerKey, type PeerStatus } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { isFileLocalOnly, ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
-import { mailHoldersOf } from '../../store/conversation/mail-progress.ts';
+import { describeUpload, mailHoldersOf } from '../../store/conversation/mail-progress.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
 import { authorName, deviceName } from '../../store/selectors.ts';
@@ -83,9 +83,6 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const deliveries = useChat((state) => state.deliveries);
   const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
-  const waiting = (keys: readonly PeerKey[]): readonly string[] => [
-    ...new Set(keys.map((key) => (status === null ? '' : deviceName(status, key)))),
-  ];
   const holders = t.and(namesOf(stored));
   const isComplete = status?.members
     .filter(isCurrentMember)
@@ -97,14 +94,14 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
       {leftFor.length > 0 && (
         <>
           <dt>{t.mailbox.delivery.leftLabel}</dt>
-          <dd>{t.and(waiting(leftFor))}</dd>
+          <dd>{deviceNames(status, leftFor)}</dd>
         </>
       )}
       {lacking.length > 0 && (
         <>
           <dt>{t.about.notYetBy}</dt>
           <dd>
-            <RichSentence of={t.about.asFarAsHeard(t.and(waiting(lacking)))} />
+            <RichSentence of={t.about.asFarAsHeard(deviceNames(status, lacking))} />
           </dd>
         </>
       )}
@@ -112,7 +109,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   );
 }
 
-/** The members who have the file. Online members are queried when the dialog opens. */
+/** The members who have the file, and those who wait for it. Online members are queried when the dialog opens. */
 function FileHolders({
   digest,
   isReduced,
@@ -124,7 +121,12 @@ function FileHolders({
   const file = useChat(({ files }) => files.get(digest));
   if (file === undefined) return null;
   const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
-  const others = file.holders.filter((holder) => !gone.some(({ key }) => key === holder));
+  const { mail } = file;
+  const { awaitedBy = [], receivedBy = [] } = mail !== undefined && 'copies' in mail ? mail : {};
+  const onlyHere = isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere.long;
+  const others = [...new Set([...file.holders, ...receivedBy])].filter(
+    (holder) => !gone.some(({ key }) => key === holder),
+  );
   const own = file.here === file.size && status !== null ? [status.key] : [];
   const names = ownerNamesOf(status, [...others, ...own]);
   return (
@@ -134,12 +136,23 @@ function FileHolders({
         <RichSentence
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
-        {isFileLocalOnly(status, file) && (
-          <p>{isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere.long}</p>
-        )}
+        {isFileLocalOnly(status, file) && <p>{describeUpload(mail) ?? onlyHere}</p>}
+        {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge.note}</p>}
       </dd>
+      {awaitedBy.length > 0 && (
+        <>
+          <dt>{t.delivery.upload.awaitedBy}</dt>
+          <dd>
+            <RichSentence of={t.about.asFarAsHeard(deviceNames(status, awaitedBy))} />
+          </dd>
+        </>
+      )}
     </>
   );
+}
+
+function deviceNames(status: PeerStatus | null, keys: readonly PeerKey[]): string {
+  return status === null ? '' : t.and([...new Set(keys.map((key) => deviceName(status, key)))]);
 }
 
 function EarlierTexts({ versions }: { readonly versions: readonly MessageVersion[] }) {

@@ -57,8 +57,10 @@ type MessageLineProps = MessageRow &
     readonly awaited: string;
     /** An own message that no other member has yet. */
     readonly isHeldBack: boolean;
-    /** An own message whose file no other member has downloaded yet. */
+    /** An own message whose file neither another member nor two file servers have yet. */
     readonly isUndelivered: boolean;
+    /** How far such a file has got towards the file servers; null if it needs a connection. */
+    readonly uploadNote: string | null;
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;
     /** An own message that all members have read. */
@@ -345,14 +347,16 @@ function hasMailLine({ columns, isLast, mailStep = 'plain' }: MessageLineProps):
  * line keeps its height.
  */
 function mailLineText(row: MessageLineProps): string | undefined {
-  if (explainsFile(row)) return t.mailbox.delivery.withoutFile;
+  if (explainsFile(row)) return row.uploadNote ?? t.mailbox.delivery.withoutFile;
   if (waitsForFile(row)) return '';
   return tickOf(row) === 'read' ? t.mailbox.delivery.read : row.mailNote;
 }
 
-/** The message is in the mailbox, but its file is not. The mail line then says so, in place of the note. */
+/** The message's file is not in the mailbox. The mail line then says so, in place of the note. */
 function explainsFile(row: MessageLineProps): boolean {
-  return hasMailLine(row) && row.mailStep === 'left' && waitsForFile(row);
+  return (
+    hasMailLine(row) && (row.mailStep === 'left' || row.uploadNote !== null) && waitsForFile(row)
+  );
 }
 
 /** The delivery tick of an own message; null if it can no longer be delivered. */
@@ -376,14 +380,16 @@ function tickOf(row: MessageLineProps): DeliveryTick | null {
   }
 }
 
-/** Other members have the message, but none has its file. A reduced picture stands in for the file. */
+/** The message's file holds its tick back. Without file servers, a reduced picture stands in for the file. */
 function waitsForFile({
   isHeldBack,
   isUndelivered,
   mailStep,
   content,
   state,
+  uploadNote,
 }: MessageLineProps): boolean {
+  if (uploadNote !== null) return true;
   if (mailStep === 'posting' || (content.kind === 'text' && content.reduced !== undefined))
     return false;
   return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
@@ -442,6 +448,11 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   }
 }
 
+function describeUndelivered({ uploadNote }: MessageLineProps): typeof t.delivery.fileOnlyHere {
+  if (uploadNote === null) return t.delivery.fileOnlyHere;
+  return { note: uploadNote, short: uploadNote, long: t.delivery.upload.keepOpen };
+}
+
 /** The text shown in place of the sequence number, with a short and a full explanation. */
 function describeState(
   row: MessageLineProps,
@@ -455,7 +466,7 @@ function describeState(
   const number = String(row.seq);
   const place = `#${number}`;
   if (waitsForFile(row))
-    return { ...t.delivery.fileOnlyHere, place: row.seq === null ? '' : place };
+    return { ...describeUndelivered(row), place: row.seq === null ? '' : place };
   const { deliveredTo = '', leftFor = '', mailNote = '', mailStep } = row;
   if (mailStep !== undefined && !row.isRead) {
     const mail = { deliveredTo, leftFor, mailStep };

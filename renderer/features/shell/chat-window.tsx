@@ -20,6 +20,7 @@ import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
+import { FileServerOffer } from '../mailbox/file-server-offer.tsx';
 import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
 import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
@@ -97,9 +98,11 @@ export function ChatWindow(props: {
               {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
-              <DayAndNightOffer>
-                <RecoveryOffer />
-              </DayAndNightOffer>
+              <FileServerOffer key={`files ${phase.group}`}>
+                <DayAndNightOffer>
+                  <RecoveryOffer />
+                </DayAndNightOffer>
+              </FileServerOffer>
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
                 {hostNote}
               </IsChatLeft>

@@ -1,7 +1,7 @@
 /** A message's delivery state in a group that uses the mailbox, and its display texts. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
-import type { MailDelivery } from '../../../shared/mailbox/status.ts';
+import type { FileMail, MailDelivery } from '../../../shared/mailbox/status.ts';
 import type { MessageId, PeerStatus, PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
@@ -85,6 +85,14 @@ function isAfterAllPosted(deliveries: readonly MailDelivery[], id: MessageId): b
 function namesOf(status: PeerStatus, keys: readonly PeerKey[]): string {
   if (keys.length > NAMED_MAX) return t.mailbox.delivery.people(keys.length);
   return t.and(keys.map((key) => authorName(status, key)).toSorted(t.compare));
+}
+
+/** The upload of a file that does not count as sent yet, in a few words. Null if it does not go by the file servers. */
+export function describeUpload(mail: FileMail | undefined): string | null {
+  const { oneServer, progress, refused } = t.delivery.upload;
+  if (mail?.kind === 'uploading') return progress(Math.floor(100 * mail.fraction));
+  if (mail?.kind !== 'refused' && mail?.kind !== 'stored') return null;
+  return mail.copies === 0 ? refused : oneServer;
 }
 
 /** Describes the delivery state in full sentences, one per line. */

@@ -189,7 +189,7 @@ export const app = {
       text: { name: 'Text', hint: 'Für jedes Programm.' },
       json: {
         name: 'JSON',
-        hint: 'Mit allen Unterschriften: „lockstep verify DATEI“ sagt, ob etwas geändert wurde. Auch die Adressen der Computer aller Mitglieder stehen darin.',
+        hint: 'Mit allen Unterschriften: „lockstep verify DATEI“ sagt, ob etwas geändert wurde. Auch die Adressen der Computer aller Mitglieder stehen darin. Wer den Export hat, kann die Dateien der Gruppe öffnen, auch ausgeblendete, solange sie auf Dateiservern liegen.',
       },
     },
     writing:
@@ -246,7 +246,7 @@ export const app = {
           one: `1 Datei von dir in ${and(groups)} hat noch niemand sonst.`,
           other: `${count(files)} Dateien von dir in ${and(groups)} hat noch niemand sonst.`,
         }),
-      words: 'Die anderen bekommen deine Dateien nur, solange Lockstep auf diesem Computer läuft.',
+      words: 'Deine Dateien gehen nur raus, solange Lockstep auf diesem Computer läuft.',
       close: 'Trotzdem schließen',
     },
     door: {

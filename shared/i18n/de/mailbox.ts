@@ -14,10 +14,12 @@ export const mailbox = {
     title: 'Briefkasten',
     explained:
       'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
+    explainedWithFiles:
+      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Nachrichten- und Dateiservern von Freiwilligen, meist einige Tage lang.',
     serversSee:
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
-      'Ein Server kann etwas verlieren. Das kommt an, wenn Mitglieder gleichzeitig online sind, und Dateien auch.',
+      'Ein Server kann etwas verlieren. Das kommt an, wenn Mitglieder gleichzeitig online sind.',
     offer: 'Mit dem Briefkasten müsst ihr nicht gleichzeitig online sein.',
     switchOn: 'Briefkasten einschalten',
     switchOff: 'Für alle ausschalten',
@@ -76,6 +78,21 @@ export const mailbox = {
       use: 'Diese benutzen',
       malformed: (text: string) => `„${text}“ ist keine Adresse wie wss://relay.example.`,
       tooMany: (most: number) => `Eine Gruppe kann höchstens ${count(most)} Server haben.`,
+    },
+    files: {
+      title: 'Dateiserver',
+      on: 'Dateien bis 25 MB und frühere Nachrichten warten verschlüsselt auf diesen Servern.',
+      off: 'Aus. Dateien kommen an, wenn ihr gleichzeitig online seid.',
+      offer:
+        'Auch Fotos, Sprachnachrichten, Dateien und frühere Nachrichten können auf Abwesende warten: verschlüsselt, auf öffentlichen Dateiservern von Freiwilligen.',
+      switchOn: 'Dateiserver einschalten',
+      switchOff: 'Dateiserver ausschalten',
+      chooseAgain: 'Dateiserver neu auswählen',
+      own: {
+        title: 'Eigene Dateiserver benutzen',
+        field: 'Adressen von Blossom-Servern',
+        hint: 'Etwa https://files.example, mit Leerzeichen dazwischen. Nenne mindestens zwei.',
+      },
     },
     probed: (keeping: number, all: number) =>
       `Briefkasten: Test bei ${count(keeping)} von ${count(all)} ${plural(all, { one: 'Server', other: 'Servern' })} bestanden.`,

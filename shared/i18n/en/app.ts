@@ -188,7 +188,7 @@ export const app = {
       text: { name: 'Text', hint: 'For every program.' },
       json: {
         name: 'JSON',
-        hint: 'With all signatures: “lockstep verify FILE” tells whether anything was changed. It also has the addresses of the members’ computers.',
+        hint: 'With all signatures: “lockstep verify FILE” tells whether anything was changed. It also has the addresses of the members’ computers. Whoever has it can open the group’s files, hidden ones too, while file servers keep them.',
       },
     },
     writing: 'Writing. A long conversation takes a few minutes; you can close this.',
@@ -246,7 +246,7 @@ export const app = {
           one: `Nobody else has 1 of your files in ${and(groups)} yet.`,
           other: `Nobody else has ${count(files)} of your files in ${and(groups)} yet.`,
         }),
-      words: 'The others can get your files only while Lockstep runs on this computer.',
+      words: 'Your files go out only while Lockstep runs on this computer.',
       close: 'Close anyway',
     },
     /** Open invitations that no other member could admit. */

@@ -15,10 +15,11 @@ export const mailbox = {
     /** Shown wherever the mailbox can be switched on. */
     explained:
       'Messages for people who are away wait sealed on volunteers’ public servers, usually for some days.',
+    explainedWithFiles:
+      'Messages and files for people who are away wait sealed on volunteers’ public message and file servers, usually for some days.',
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
-    noPromise:
-      'A server may lose what it is given. That arrives when members are online together, and so do files.',
+    noPromise: 'A server may lose what it is given. That arrives when members are online together.',
     offer: 'With the mailbox, nobody has to be online at the same time.',
     switchOn: 'Switch the mailbox on',
     switchOff: 'Switch it off for everybody',
@@ -78,6 +79,21 @@ export const mailbox = {
       malformed: (text: string) =>
         `“${text}” is no server’s address. One looks like wss://relay.example.`,
       tooMany: (most: number) => `A group can have ${count(most)} servers at most.`,
+    },
+    files: {
+      title: 'File servers',
+      on: 'Files up to 25 MB and earlier messages wait sealed on these servers.',
+      off: 'Off. Files arrive while people are online together.',
+      offer:
+        'Photos, voice messages, files and earlier messages can wait for people who are away, too: sealed, on volunteers’ public file servers.',
+      switchOn: 'Switch file servers on',
+      switchOff: 'Switch file servers off',
+      chooseAgain: 'Choose file servers again',
+      own: {
+        title: 'Use file servers of your own',
+        field: 'Addresses of Blossom servers',
+        hint: 'Like https://files.example, with spaces between them. Name at least two.',
+      },
     },
     /** The connection diagnostics. */
     probed: (keeping: number, all: number) =>

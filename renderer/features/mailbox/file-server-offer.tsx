@@ -1,0 +1,43 @@
+/** Offers file servers to the admins of a group that has the mailbox, until one of them answers. */
+import { Mailbox } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ComposerNote } from '../composer/composer-note.tsx';
+import { canSwitchMailboxOn, mayChooseRelays, useMailboxCommand } from './use-mailbox.ts';
+
+function isUndecided({ app, status }: ChatState): boolean {
+  if (status?.mailbox?.state !== 'on' || status.mailbox.fileServers !== undefined) return false;
+  return app.capabilities.hasFileServers && mayChooseRelays(status) && canSendToGroup(status);
+}
+
+/** `children` is the note that waits until this one is answered. */
+export function FileServerOffer({ children }: { readonly children: ReactNode }) {
+  const { chooseFileServers, switchFileServersOff } = useActions();
+  const { isBusy, problem, run } = useMailboxCommand();
+  // Switching the mailbox on picks file servers in the background. If none passes, the offer comes at the next visit.
+  const isOff = useChat(canSwitchMailboxOn);
+  const [wasOff, setWasOff] = useState(false);
+  if (isOff && !wasOff) setWasOff(true);
+  if (!useChat(isUndecided) || wasOff) return children;
+  return (
+    <ComposerNote
+      Icon={Mailbox}
+      onClose={() => {
+        if (!isBusy) void switchFileServersOff();
+      }}
+    >
+      {isBusy ? t.mailbox.probing : problem || t.mailbox.files.offer}{' '}
+      <button
+        type="button"
+        className="link-button"
+        aria-disabled={isBusy}
+        onClick={() => void run(() => chooseFileServers({ own: null }))}
+      >
+        {t.mailbox.files.switchOn}
+      </button>
+    </ComposerNote>
+  );
+}

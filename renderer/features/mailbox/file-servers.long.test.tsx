@@ -1,0 +1,203 @@
+/** Tests that the words about a file's way through the file servers are true, and who is asked to switch them on. */
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import {
+  appView,
+  conversationOf,
+  groupCard,
+  keyOf,
+  member,
+  snapshot,
+  status,
+  textRow,
+  waitingMessage,
+} from '../../testing/samples.ts';
+
+afterEach(cleanup);
+
+const [ben, chiara] = [member(2), member(3)];
+const FILE = {
+  digest: 'd',
+  size: 9,
+  media: 'file',
+  name: 'form.pdf',
+  width: 0,
+  height: 0,
+  preview: new Uint8Array(0),
+};
+const PHOTO = { ...FILE, media: 'picture', width: 4, height: 3 };
+const WHOLE = {
+  ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
+  ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: false },
+};
+const MISSING = { ...WHOLE, here: 0, isWanted: true };
+const ON = { fileServers: ['https://p.example', 'https://q.example'] };
+const { download, tooLarge, upload } = t.delivery;
+
+/** The user is Ann (1), and the only one online. Null switches the mailbox off. */
+function alone(part, admin = 1) {
+  const relays = ['wss://a.example', 'wss://b.example'].map((url) => ({ url, state: 'ok' }));
+  const mailbox =
+    part === null ? undefined : { state: 'on', relays, unreachable: [], unposted: 0, ...part };
+  const members = status().members.map((one) => (one.id === admin ? { ...one, admin: true } : one));
+  return status({ established: false, leader: null, peers: [], anywhere: 'on', members, mailbox });
+}
+
+function show({ can = {}, rows = [textRow(1)], state = WHOLE, ...part }) {
+  const capabilities = { ...DESKTOP_CAPABILITIES, hasFileServers: true, ...can };
+  const deliveries = rows.map(({ id }) => ({ message: id, leftFor: [ben.key], deliveredTo: [] }));
+  const fake = createFakeBridge({
+    app: { ...appView({ groups: [groupCard({ mailbox: 'undecided' })] }), capabilities },
+    snapshot: snapshot({
+      status: alone(ON),
+      conversation: conversationOf(rows),
+      deliveries,
+      ...part,
+    }),
+    files: Object.fromEntries(rows.map(({ id }) => [id, state])),
+  });
+  renderApp(fake);
+  const asked = (name) => fake.requests.filter((one) => one.name === name).map(({ args }) => args);
+  return { ...fake, asked };
+}
+
+function sent(mail) {
+  const all = { copies: 0, receivedBy: [], awaitedBy: [chiara.key], ...mail };
+  return { ...WHOLE, isUndelivered: all.copies < 2, mail: all };
+}
+
+const own = (seq, part) => textRow(seq, { author: keyOf(1), text: '', ...part });
+const click = async (name) => userEvent.click(await screen.findByRole('button', { name }));
+const offer = () => screen.queryByRole('button', { name: t.mailbox.files.switchOn });
+
+test.each([
+  ['a file', { file: FILE }],
+  ['a photo with a reduced copy', { file: PHOTO, reduced: Uint8Array.of(1) }],
+])('%s is sent only once two servers have it', async (_, content) => {
+  const fake = show({ rows: [own(1, content)], state: sent({ kind: 'uploading', fraction: 0 }) });
+  await screen.findByText(upload.progress(0));
+  const line = screen.getByRole('article');
+  for (const [mail, words, tick] of [
+    [{ kind: 'uploading', fraction: 0.75, copies: 1 }, upload.progress(75), 'waits'],
+    [{ kind: 'refused' }, upload.refused, 'waits'],
+    [{ kind: 'refused', copies: 1 }, upload.oneServer, 'waits'],
+    [{ kind: 'stored', copies: 2 }, t.mailbox.delivery.sent, 'left'],
+  ]) {
+    act(() => fake.emit('file-changed', sent(mail)));
+    within(line).getByText(words);
+    expect(line.querySelector('.tick').dataset.tick).toBe(tick);
+  }
+});
+
+test('each picture of an album shows that it is still being sent', async () => {
+  const rows = [1, 2].map((seq) => own(seq, { file: PHOTO }));
+  show({ rows, state: sent({ kind: 'uploading', fraction: 0.5 }) });
+  expect(await screen.findAllByLabelText(upload.progress(50))).toHaveLength(2);
+});
+
+test('the details say who has the file and who waits', async () => {
+  show({
+    rows: [own(1, { file: FILE })],
+    state: sent({ kind: 'stored', copies: 2, receivedBy: [ben.key] }),
+  });
+  await userEvent.pointer({ keys: '[MouseRight]', target: await screen.findByRole('article') });
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
+  await userEvent.keyboard('{ArrowRight}');
+  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  const fact = async (term) => (await screen.findByText(term)).nextElementSibling.textContent;
+  expect(await fact(t.delivery.holders)).toContain(t.and([ben.name, t.words.you]));
+  expect(await fact(upload.awaitedBy)).toContain(chiara.name);
+});
+
+test.each([
+  [t.files.coming(3, 9), { mail: { kind: 'downloading' }, here: 3, sources: 1 }],
+  ...Object.entries(download).map(([kind, words]) => [words, { mail: { kind } }]),
+  [`${tooLarge.note} ${t.files.needsConnection}`, { mail: { kind: 'too-large' } }],
+  [t.files.needsConnection, {}],
+])('a page without a connection says “%s”', async (words, part) => {
+  show({
+    can: BROWSER_CAPABILITIES,
+    rows: [textRow(1, { file: FILE })],
+    state: { ...MISSING, ...part },
+  });
+  await screen.findByText(words);
+});
+
+test.each([FILE, PHOTO])('on a metered connection only a tap fetches a $media', async (file) => {
+  const fake = show({
+    rows: [textRow(1, { file })],
+    state: { ...MISSING, mail: { kind: 'metered' } },
+  });
+  await click(t.files.fetch(9));
+  expect(fake.asked('fetchFile')).toMatchObject([{ isOn: true }]);
+});
+
+test.each([0, 1])('a draft’s file of 25 MB and %i bytes', async (excess) => {
+  show({});
+  await screen.findByRole('log');
+  const files = [new File([new Uint8Array(MAILED_FILE_BYTES_MAX + excess)], 'all.zip')];
+  fireEvent.change(document.querySelector('input[type=file][multiple]'), { target: { files } });
+  await screen.findByRole('list', { name: t.files.toSend });
+  expect(screen.queryAllByText(tooLarge.inApp)).toHaveLength(excess);
+});
+
+test('the line above detached messages shows the history’s progress', async () => {
+  const pending = [
+    waitingMessage('Hello', { author: ben.key, isDetached: true, after: 'earlier' }),
+  ];
+  show({ rows: [], pending, status: alone({ ...ON, historyFraction: 0.25 }) });
+  await screen.findByText(t.conversation.earlierLoading(25));
+});
+
+test.each([
+  ['a group that has them', { status: alone(ON) }],
+  ['a group that has declined', { status: alone({ fileServers: [] }) }],
+  ['a member who is no admin', { status: alone({}, 2) }],
+  ['an app that stays out', { status: alone({ state: 'opted-out' }) }],
+  ['an app that knows none', { status: alone({}), can: { hasFileServers: false } }],
+])('file servers are not offered to %s', async (_, given) => {
+  show(given);
+  await screen.findByRole('log');
+  expect(offer()).toBeNull();
+});
+
+test('an admin of an undecided group can accept the offer, or decline it', async () => {
+  const fake = show({ status: alone({}) });
+  await click(t.mailbox.files.switchOn);
+  expect(fake.asked('chooseFileServers')).toMatchObject([{ own: null }]);
+  await userEvent.click(within(offer().closest('[role=status]')).getAllByRole('button').at(-1));
+  expect(fake.asked('switchFileServersOff')).toHaveLength(1);
+});
+
+test('the consent to the mailbox covers the file servers, so no offer follows it', async () => {
+  const fake = show({ status: alone(null) });
+  await screen.findByText(t.mailbox.explainedWithFiles, { exact: false });
+  await click(t.mailbox.switchOn);
+  act(() => fake.emit('status-changed', alone({})));
+  await screen.findByText(t.mailbox.standing.on);
+  expect(offer()).toBeNull();
+});
+
+test('in the settings an admin names own servers, or switches them off', async () => {
+  const fake = show({});
+  await click(t.mailbox.settings);
+  await userEvent.click(screen.getByText(t.mailbox.files.own.title));
+  await userEvent.type(screen.getByLabelText(t.mailbox.files.own.field), 'x.example{Enter}');
+  await click(t.mailbox.files.switchOff);
+  expect(fake.asked('chooseFileServers')).toMatchObject([{ own: 'x.example' }]);
+  expect(fake.asked('switchFileServersOff')).toHaveLength(1);
+});
+
+test('another member only sees the servers', async () => {
+  show({ status: alone(ON, 2) });
+  await click(t.mailbox.settings);
+  const section = within(screen.getByRole('region', { name: t.mailbox.files.title }));
+  section.getByText('q.example');
+  expect(section.queryByRole('button')).toBeNull();
+});
