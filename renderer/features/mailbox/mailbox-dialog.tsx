@@ -48,8 +48,8 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       ) : (
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
-      {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
       {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
+      {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
     </Dialog>
   );
 }
