@@ -49,10 +49,12 @@ export async function joinOnSite(launcher: AppLauncher, url: string): Promise<Ph
 export async function groupOnSite(
   launcher: AppLauncher,
   {
+    fileServers = [],
     forwarder = null,
     stunServers = null,
     webRtc = null,
   }: Pick<PeerOptions, 'webRtc'> & {
+    fileServers?: readonly string[];
     forwarder?: string | null;
     stunServers?: readonly string[] | null;
   } = {},
@@ -65,7 +67,11 @@ export async function groupOnSite(
     pool.close();
     await Promise.all(relays.map((relay) => relay.close()));
   });
-  const mailbox = { relays: () => Promise.resolve(pool), choose: urls };
+  const mailbox = {
+    relays: () => Promise.resolve(pool),
+    choose: urls,
+    ...(fileServers.length > 0 && { fileServers: { allowed: fileServers, choose: fileServers } }),
+  };
   const { data, peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return {

@@ -1,5 +1,6 @@
 /** The mailbox in real windows: three people who are never online together, and its settings and diagnostics. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { describeProbe } from '../../shared/mailbox/relay-text.ts';
 import { axeViolations } from './axe.ts';
@@ -79,4 +80,28 @@ test('the diagnostics probe the relays, and an admin stays out and switches the 
   await page.keyboard.press('Escape');
   await shows(ada, t.mailbox.row.off('Ada'));
   expect(await page.getByRole('button', { name: t.mailbox.switchOn }).count()).toBe(0);
+});
+
+test('a group with the mailbox is offered file servers, and its admin switches them on and off', async () => {
+  const world = await openMailWorld(launcher);
+  await closeUnasked((await foundWithMailbox(world)).ada);
+  const servers = await Promise.all([startTestFileServer(), startTestFileServer()]);
+  for (const { close } of servers) onTestFinished(close);
+  const ada = await world.open(
+    'Ada',
+    servers.flatMap(({ url }) => ['--file-server', url]),
+  );
+  const button = (name: string) => ada.page.getByRole('button', { name });
+  await button(t.mailbox.files.switchOn).waitFor();
+  await ada.saveScreenshots('file-servers-offer');
+  expect(servers.flatMap(({ requests }) => requests)).toEqual([]);
+  await button(t.mailbox.files.switchOn).click();
+  await button(t.mailbox.settings).click();
+  for (const { url } of servers) await ada.page.getByText(url).waitFor();
+  expect(await axeViolations(ada)).toEqual([]);
+  await ada.saveScreenshots('file-servers-settings');
+  await button(t.mailbox.files.switchOff).click();
+  await ada.page.getByText(t.mailbox.files.off).waitFor();
+  await ada.page.keyboard.press('Escape');
+  await expect.poll(() => button(t.mailbox.files.switchOn).count()).toBe(0);
 });
