@@ -17,9 +17,16 @@ const RUNS = 11;
 const { values } = readOptions({ options: { messages: { type: 'string', default: '10000' } } });
 const count = wholeNumber('messages', values.messages);
 
-function message(n: number, said: PendingMessage['said']): PendingMessage {
+function message(n: number, payload: PendingMessage['payload']): PendingMessage {
   const after = n > AUTHORS ? idOf(n - AUTHORS) : null;
-  return { id: idOf(n), author: keyOf(1 + (n % AUTHORS)), after, sentAt: 1_000 * n, n: null, said };
+  return {
+    id: idOf(n),
+    author: keyOf(1 + (n % AUTHORS)),
+    after,
+    sentAt: 1_000 * n,
+    n: null,
+    payload,
+  };
 }
 
 function text(n: number): PendingMessage {
@@ -55,6 +62,8 @@ await measure(`show ${count} that arrive at once`, () => show(backlog.map((one) 
 await measure('show one more', () => show([...backlog, text(count + 1)]));
 await measure('delete one', () => show([...backlog, deletion]));
 await measure('search for a word that none has', () =>
-  backlog.filter(({ said }) => said.kind === 'text' && matchSearchTerms(said.text, wanted).hasAll),
+  backlog.filter(
+    ({ payload }) => payload.kind === 'text' && matchSearchTerms(payload.text, wanted).hasAll,
+  ),
 );
 await measure('export as text', () => Array.fromAsync(plainTextOf(withPending(empty, backlog))));

@@ -13,7 +13,7 @@ const TOLERATED = [
   /Navigator\.share in .*\/use-share\.ts/,
   /webkitGetAsEntry in .*\/dropped-files\.ts/,
   // The failure is reported to the user.
-  /ClipboardItem in .*\/(bridge\.ts|icon-notes\.tsx)/,
+  /ClipboardItem in .*\/(bridge\.ts|icon-hints\.tsx)/,
   // Finish that nobody misses.
   /\.(imageSmoothingQuality|caret-animation|selection|starting-style|text-wrap\.pretty) /,
   /\.(scrollbar-gutter|scrollbar-width|overflow-clip-margin) /,

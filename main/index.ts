@@ -245,7 +245,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     void room.evictToLimit();
     applyToSystem(now, before, loginArgs);
   };
-  const computer = createSystemHandlers({
+  const system = createSystemHandlers({
     inspectors,
     manager,
     windowSession,
@@ -266,7 +266,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   // For `lockstep backup`.
   const controlSocket = serveControlSocket(root, null, log);
   app.once('will-quit', () => controlSocket.close());
-  serveRequests({ groups: manager, user: services.user, windowSession, computer }, log);
+  serveRequests({ groups: manager, user: services.user, windowSession, system }, log);
   leaveOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
   // With neither a window nor a tray icon, the user could not reach the app.
@@ -341,7 +341,7 @@ function openGroups(
   });
   manager.subscribe(user);
   const sleeper = user.devices.withReadMarkFlush(suspendable);
-  const rest = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
+  const suspend = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relaySupply?.recheck());
@@ -374,7 +374,7 @@ function openGroups(
     discovery,
     notifications,
     pages,
-    rest,
+    suspend,
     room,
     updates,
     user,

@@ -330,7 +330,7 @@ describe('the conversation', () => {
 
   test('a pending join is shown above the new member’s first message', async () => {
     const admits = (id: number) =>
-      waitingMessage('', { said: { kind: 'admission', who: keyOf(id), invite: {} } as Payload });
+      waitingMessage('', { payload: { kind: 'admission', who: keyOf(id), invite: {} } as Payload });
     const pending = [
       admits(2),
       waitingMessage('Hello', { author: keyOf(2) }),
@@ -630,15 +630,15 @@ describe('the details panel', () => {
   test('a briefly pending message does not make the status flicker', async () => {
     const fake = show({ snapshot: conversation() });
     const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
-    const said: (string | null)[] = [];
+    const payload: (string | null)[] = [];
     const region = panel.getByRole('status');
-    const observer = new MutationObserver(() => said.push(region.textContent));
+    const observer = new MutationObserver(() => payload.push(region.textContent));
     observer.observe(region, { subtree: true, childList: true, characterData: true });
     act(() => fake.emit('status-changed', status({ commit: 4, pending: 1 })));
     act(() => fake.emit('status-changed', status({ commit: 5 })));
     act(() => fake.emit('status-changed', status({ commit: 5, pending: 1 })));
     await waitFor(() => expect(region.textContent).toMatch(/1 message is on its way/));
-    expect(said).toHaveLength(1);
+    expect(payload).toHaveLength(1);
     observer.disconnect();
   });
 
@@ -851,7 +851,7 @@ describe('the details panel', () => {
     fake.answers.snapshot = { ...lone, phase: { ...openPhase(), forkedBy: keyOf(2) } };
     act(() => fake.emit('phase-changed', fake.answers.snapshot.phase));
     await userEvent.click(await screen.findByRole('button', { name: 'Come along' }));
-    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'alone' }, { how: 'along' }]);
+    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'create' }, { how: 'follow' }]);
     expect(screen.queryByRole('button', { name: 'What if they never come back?' })).toBeNull();
   });
 
@@ -862,7 +862,7 @@ describe('the details panel', () => {
     await userEvent.click(screen.getByRole('button', { name: t.goingOn.alone }));
     screen.getByRole('dialog', { name: t.goingOn.oldCopyTitle });
     await userEvent.click(screen.getByRole('button', { name: t.goingOn.goOn }));
-    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'alone' }]);
+    expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'create' }]);
   });
 
   test('a fork by an unknown member is attributed to the group', async () => {
@@ -932,8 +932,8 @@ describe('groups', () => {
     const fake = show({ app, snapshot: conversation() });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'half a');
-    const said = conversationOf([textRow(1, { text: 'calibrated' })]);
-    fake.answers.snapshot = snapshot({ conversation: said });
+    const payload = conversationOf([textRow(1, { text: 'calibrated' })]);
+    fake.answers.snapshot = snapshot({ conversation: payload });
     const list = within(screen.getByRole('navigation', { name: 'Groups' }));
     await userEvent.click(list.getByRole('button', { name: /Lab/ }));
     expect(await screen.findByText('calibrated')).toBeDefined();

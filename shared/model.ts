@@ -118,8 +118,7 @@ export interface PendingMessage {
   readonly sentAt: number;
   /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
   readonly signedAt?: number;
-  /** The payload. The key is fixed: the control socket sends it to other versions (main/cli/log-batch.ts). */
-  readonly said: Payload;
+  readonly payload: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
   readonly n: number | null;
   /** The author's previous record; null for the first one. */
@@ -506,7 +505,7 @@ export type PeerEvent =
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */
   | {
-      readonly kind: 'gone-on';
+      readonly kind: 'fork-offered';
       /** The member who created the fork. */
       readonly by: PersonKey;
       /** This peer was connected to that member at the time, so the user need not be asked. */

@@ -54,7 +54,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const offer = page.getByText(english.install.offer);
   await phone.say('And butter');
   await offer.waitFor();
-  expect(await page.locator('.composer-note:visible').count()).toBe(1);
+  expect(await page.locator('.composer-hint:visible').count()).toBe(1);
   await page.evaluate(() => {
     const prompt = async () => void (document.body.dataset['prompted'] = 'yes');
     dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));

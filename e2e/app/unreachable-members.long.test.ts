@@ -117,7 +117,7 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   await alone.skewClock(-3 * DAY_MS);
   await alone.page.getByRole('button', { name: t.goingOn.offer }).click();
   await alone.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
-  await alone.page.getByText(t.rows.wentOn('Ann')).waitFor();
+  await alone.page.getByText(t.rows.forked('Ann')).waitFor();
   await alone.say('I go alone.');
   await alone.saveScreenshots('apart-gone-on');
 
@@ -133,7 +133,7 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   await back.saveScreenshots('apart-asked');
   await asked.getByRole('button', { name: t.goingOn.comeAlong }).click();
   const all = ['Who comes along?', 'I go alone.', ...own];
-  const told = t.rows.wentOn('Ann');
+  const told = t.rows.forked('Ann');
   for (const app of [alone, back]) {
     await expect.poll(() => app.messages('final')).toEqual(all);
     await app.page.getByText(told).waitFor();

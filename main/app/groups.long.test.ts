@@ -339,8 +339,8 @@ test('each message of another member since the user joined notifies once', async
   say(2, 'hi');
   say(3, 'mine', { author: keyOf(7) });
   say(4, '', { body: unsigned(GROUP_NAME, Buffer.from('Lab')) });
-  const said = { kind: 'text', text: 'waits' } as const;
-  const waiting = { id: entryAt(5).id, author: keyOf(2), said, sentAt: Date.now() + 1, n: 1 };
+  const payload = { kind: 'text', text: 'waits' } as const;
+  const waiting = { id: entryAt(5).id, author: keyOf(2), payload, sentAt: Date.now() + 1, n: 1 };
   node.tell({ kind: 'provisional', message: waiting });
   say(5, 'waits');
   const told = news.map(({ isMissed, text }) => [text, isMissed]);
@@ -599,7 +599,7 @@ describe('joining', () => {
       node.tell(ready);
       await untilShown({ kind: 'open' });
       windowSession.composer.sendEarly({ group: selected(), text: 'Just now' });
-      await vi.waitFor(() => expect(node.said).toEqual(['Hello', 'I am Tess', 'Just now']));
+      await vi.waitFor(() => expect(node.payload).toEqual(['Hello', 'I am Tess', 'Just now']));
       await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
     });
 
@@ -610,7 +610,7 @@ describe('joining', () => {
       await untilShown({ kind: 'start' });
       node.early = [ready];
       await windowSession.joinGroup(invited);
-      await vi.waitFor(() => expect(node.said).toEqual(['Hello']));
+      await vi.waitFor(() => expect(node.payload).toEqual(['Hello']));
     });
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
@@ -751,8 +751,8 @@ describe('an open group', () => {
     await windowSession.getSnapshot({ group: ref });
     sent.length = 0;
     const { id, author, sentAt } = entryAt(2);
-    const said = { kind: 'text', text: 'text 2' } as const;
-    const waiting = { id, author, said, sentAt, n: null };
+    const payload = { kind: 'text', text: 'text 2' } as const;
+    const waiting = { id, author, payload, sentAt, n: null };
     node.finalise([entryAt(1)]);
     node.tell({ kind: 'accepted', message: waiting, ref: null });
     expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
@@ -779,7 +779,7 @@ describe('an open group', () => {
     await showFirst();
     const group = manager.get('known');
     const unread = () => windowSession.view().groups[0]?.unread;
-    const ben = { author: keyOf(2), said: { kind: 'text', text: 'hi' }, n: 1 } as const;
+    const ben = { author: keyOf(2), payload: { kind: 'text', text: 'hi' }, n: 1 } as const;
     const tell = (seq: number): void => {
       const { id, sentAt } = entryAt(seq);
       node.tell({ kind: 'provisional', message: { ...ben, id, sentAt } });
@@ -852,8 +852,8 @@ describe('an open group', () => {
     });
     const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
       const { id } = entryAt(seq);
-      const said = { kind: 'text', text, ...part } as const;
-      const message = { id, author: keyOf(2), said, sentAt: Date.now(), n: 1 };
+      const payload = { kind: 'text', text, ...part } as const;
+      const message = { id, author: keyOf(2), payload, sentAt: Date.now(), n: 1 };
       node.tell({ kind: 'provisional', message });
     };
     tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });

@@ -25,16 +25,16 @@ beforeEach(() => {
   opened = [];
   logged = [];
   served.clear();
-  const computer = {
+  const system = {
     openLink: ({ url }: { url: string }) => {
       if (url.endsWith('broken')) throw new Error('/home/ada/secret');
       opened.push(url);
       return null;
     },
-  } as unknown as RequestHandlers['computer'];
+  } as unknown as RequestHandlers['system'];
   const log = createLogger({ level: 'debug', write: (line) => logged.push(line) });
   const windowSession = {} as RequestHandlers['windowSession'];
-  serveRequests({ computer, windowSession, groups: { get: () => null } }, log);
+  serveRequests({ system, windowSession, groups: { get: () => null } }, log);
 });
 
 /** Sends a request from `frame`, in a page whose top frame is `mainFrame`. */

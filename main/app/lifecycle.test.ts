@@ -98,7 +98,7 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
   const window = Object.assign(new EventEmitter(), { webContents: page });
   const closing = {
     store: { flush: () => story.push('write') },
-    rest: () => story.push('goodbye'),
+    suspend: () => story.push('goodbye'),
   };
   leaveOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   window.emit('query-session-end', {});

@@ -41,7 +41,7 @@ export interface ShutdownOptions {
   readonly notifications: Pick<Notifications, 'hideAll'>;
   readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
   /** Leaves all groups, and reopens them if the user turns out to be still active. */
-  readonly rest: () => void;
+  readonly suspend: () => void;
 }
 
 /**
@@ -95,7 +95,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
 }
 
 /** Quits on system shutdown or logout. The returned signal then aborts any open dialog. */
-function noticeSessionEnd(window: BrowserWindow, { store, rest }: ShutdownOptions): AbortSignal {
+function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOptions): AbortSignal {
   const end = new AbortController();
   const quit = (): void => {
     end.abort();
@@ -110,7 +110,7 @@ function noticeSessionEnd(window: BrowserWindow, { store, rest }: ShutdownOption
   // query. Electron 33's types lack this event.
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
     store.flush();
-    rest();
+    suspend();
     void flushRenderer(window).then(() => store.flush());
   });
   window.on('session-end', () => {

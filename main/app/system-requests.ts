@@ -5,7 +5,7 @@
 import { clipboard, shell } from 'electron';
 import type { ExportFormat, LinkPreviewData, Settings } from '../../shared/ipc/contract.ts';
 import { isInviteLink } from '../../shared/invites/link.ts';
-import { type Answers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
+import { type Handlers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
@@ -47,7 +47,7 @@ export interface SystemHandlerOptions {
 
 export function createSystemHandlers(
   options: SystemHandlerOptions,
-): Answers<typeof SYSTEM_REQUESTS> {
+): Handlers<typeof SYSTEM_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
   const { hasTray, openLink, room, showProgress, inspectors, installUpdate, windowSession } =
     options;

@@ -42,8 +42,13 @@ export interface ControlLogBatch {
   /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
   /** The pending hidings. Older versions send and read only this field. */
-  readonly hidings?: readonly PendingMessage[];
+  readonly hidings?: readonly ControlMessage[];
 }
+
+/** A pending message on the socket, where other versions expect its payload under `said`. */
+export type ControlMessage = Omit<PendingMessage, 'payload'> & {
+  readonly said: PendingMessage['payload'];
+};
 
 type ControlRequest = keyof ControlResponses;
 

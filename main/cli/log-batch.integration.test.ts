@@ -32,7 +32,9 @@ test('a running peer exports its pending messages as a closed one does, and send
   const file = { ...picture, digest, size: 5, name: 'lake.webp' };
   valueOf(await peer.messages.sendFile(file, { text: 'the lake' }));
   const sent = pendingIn(must(await logBatchOf(peer, 1), 'it has a group'));
-  expect(sent.at(-1)?.said).toMatchObject({ file: { name: 'lake.webp', preview: { length: 0 } } });
+  expect(sent.at(-1)?.payload).toMatchObject({
+    file: { name: 'lake.webp', preview: { length: 0 } },
+  });
 
   const exported = async (): Promise<string> => {
     const path = join(temporaryFolder(), 'chat.txt');

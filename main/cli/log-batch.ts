@@ -3,7 +3,7 @@ import { deserialize, serialize } from 'node:v8';
 import type { PendingMessage, Seq } from '../../shared/model.ts';
 import { isVoice } from '../../shared/record/attachment.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
-import type { ControlLogBatch } from './control-socket.ts';
+import type { ControlLogBatch, ControlMessage } from './control-socket.ts';
 
 const NO_PICTURE = new Uint8Array(0);
 
@@ -12,7 +12,8 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
   const roots = peer.history.roots();
   if (roots === null) return null;
   const { commit } = peer.status();
-  const pending = from === 1 ? peer.history.pending().map(withoutThumbnail) : [];
+  const pending =
+    from === 1 ? peer.history.pending().map(withoutThumbnail).map(toControlMessage) : [];
   const entries = await peer.history.packedEntries(from);
   return {
     roots: base64(roots),
@@ -24,20 +25,30 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
 }
 
 export function pendingIn({ hidings = [], pending }: ControlLogBatch): readonly PendingMessage[] {
-  return pending === undefined
-    ? hidings
-    : (deserialize(Buffer.from(pending, 'base64')) as readonly PendingMessage[]);
+  const messages =
+    pending === undefined
+      ? hidings
+      : (deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[]);
+  return messages.map(({ said, ...message }) => ({ ...message, payload: said }));
+}
+
+function toControlMessage({ payload, ...message }: PendingMessage): ControlMessage {
+  return { ...message, said: payload };
 }
 
 /** No export shows thumbnails. A voice message keeps its waveform, which marks it as one. */
 function withoutThumbnail(message: PendingMessage): PendingMessage {
-  const { said } = message;
-  if (said.kind === 'link-preview')
-    return { ...message, said: { ...said, preview: { ...said.preview, picture: NO_PICTURE } } };
-  if (said.kind === 'reduced-picture')
-    return { ...message, said: { ...said, picture: NO_PICTURE } };
-  if (said.kind !== 'text' || said.file === undefined || isVoice(said.file)) return message;
-  return { ...message, said: { ...said, file: { ...said.file, preview: NO_PICTURE } } };
+  const { payload } = message;
+  if (payload.kind === 'link-preview')
+    return {
+      ...message,
+      payload: { ...payload, preview: { ...payload.preview, picture: NO_PICTURE } },
+    };
+  if (payload.kind === 'reduced-picture')
+    return { ...message, payload: { ...payload, picture: NO_PICTURE } };
+  if (payload.kind !== 'text' || payload.file === undefined || isVoice(payload.file))
+    return message;
+  return { ...message, payload: { ...payload, file: { ...payload.file, preview: NO_PICTURE } } };
 }
 
 function base64(bytes: Uint8Array): string {

@@ -148,8 +148,8 @@ async function open(): Promise<{ readonly exit: Promise<number> }> {
 }
 
 function accept(seq: number): void {
-  const said = { kind: 'text', text: 'hi' } as const;
-  const message = { id: idOf(seq), author: keyOf(1), said, sentAt: 0, n: null };
+  const payload = { kind: 'text', text: 'hi' } as const;
+  const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, n: null };
   peer.tell({ kind: 'accepted', message, ref: null });
 }
 

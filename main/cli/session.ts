@@ -121,7 +121,7 @@ export class HeadlessSession {
   }
 
   /**
-   * Forks the group without its lost members or, with `along`, joins a fork that another member made. False if there is
+   * Forks the group without its lost members or, with `follow`, joins a fork that another member made. False if there is
    * no such fork.
    */
   fork(how: ForkRequest['kind']): boolean {
@@ -181,9 +181,9 @@ export class HeadlessSession {
         if (!this.#ending && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
         else this.#finish(this.#exitCode);
         return;
-      case 'gone-on':
+      case 'fork-offered':
         this.#offeredFork = event.roots;
-        if (event.isHere) this.fork('along');
+        if (event.isHere) this.fork('follow');
         break;
       case 'ready':
         this.#shown = event.commit;

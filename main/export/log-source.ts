@@ -145,14 +145,14 @@ class MembersFromLog {
       const device = given.device ?? given.author;
       const key = this.#roster.personOf(given.author);
       const message = { ...given, author: key, device };
-      const { said } = message;
-      const topic = topicOf(filings, message, said.kind === 'filing' ? said.topic : null);
-      if (said.kind === 'member-name') {
-        this.#pendingNames.set(key, said.name);
+      const { payload } = message;
+      const topic = topicOf(filings, message, payload.kind === 'filing' ? payload.topic : null);
+      if (payload.kind === 'member-name') {
+        this.#pendingNames.set(key, payload.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
       this.#info.noteDecoded(message, this.#roster);
-      const needsAdmin = said.kind === 'hiding' || ('asAdmin' in said && said.asAdmin);
+      const needsAdmin = payload.kind === 'hiding' || ('asAdmin' in payload && payload.asAdmin);
       if (needsAdmin && !this.#roster.admins.has(device)) return [];
       return topic === undefined ? message : { ...message, topic };
     });

@@ -14,7 +14,7 @@ const FINAL = {
   place: 1,
   seq: 4,
 };
-const pending = (n, said) => ({ id: idOf(n), author: keyOf(1), sentAt: n, n: null, said });
+const pending = (n, payload) => ({ id: idOf(n), author: keyOf(1), sentAt: n, n: null, payload });
 
 function sourceWith(messages, findRows = async () => []) {
   const names = new Map([[keyOf(1), 'Ada']]);

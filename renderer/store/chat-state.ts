@@ -144,7 +144,7 @@ export interface ChatState {
   /** The mailbox's delivery state for the user's recent messages. */
   readonly deliveries: readonly MailDelivery[];
   /** Members whose keys the user has verified on this computer, by comparing the safety number. */
-  readonly compared: readonly PersonKey[];
+  readonly verifiedKeys: readonly PersonKey[];
   /** The group's saved messages. */
   readonly saved: ReadonlySet<MessageId>;
   readonly attention: AttentionState;

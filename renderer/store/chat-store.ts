@@ -111,9 +111,9 @@ function createActions(
 ) {
   return {
     confirmSafetyNumber: async (args) => {
-      const compared = await requests.confirmSafetyNumber(args);
-      if (compared !== null) apply({ kind: 'fields-set', compared });
-      return compared;
+      const verifiedKeys = await requests.confirmSafetyNumber(args);
+      if (verifiedKeys !== null) apply({ kind: 'fields-set', verifiedKeys });
+      return verifiedKeys;
     },
     setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;

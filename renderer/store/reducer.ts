@@ -78,7 +78,7 @@ type OwnEvent =
 /** The fields that actions assign directly, because no other field follows from them. */
 type PlainField =
   | 'draftTarget'
-  | 'compared'
+  | 'verifiedKeys'
   | 'destination'
   | 'dialog'
   | 'discarded'
@@ -117,7 +117,7 @@ const NO_GROUP = {
   conversation: EMPTY_CONVERSATION,
   presence: NO_PRESENCE,
   deliveries: [],
-  compared: [],
+  verifiedKeys: [],
   saved: new Set<MessageId>(),
   attention: NOTHING_SEEN,
   unsent: NONE_UNSENT,
@@ -315,7 +315,7 @@ function applySnapshot(
   const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts } = state;
   const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
-  const { compared, draft, notice, phase, presence, status, pending } = snapshot;
+  const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
   const conversation = conversationIn(snapshot.conversation, pending, pendingOrderOf(status));
   const attention = {
     ...attentionAt(snapshot, conversation),
@@ -333,7 +333,7 @@ function applySnapshot(
     highlightedQuery,
     draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
   };
-  const shown = { phase, status, conversation, presence, compared, attention, unsent };
+  const shown = { phase, status, conversation, presence, verifiedKeys, attention, unsent };
   const { deliveries = [] } = snapshot;
   const saved = new Set(snapshot.saved);
   return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, saved };

@@ -15,7 +15,7 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import { EMPTY_LISTING, type MessageListing } from '../../shared/ipc/overview.ts';
 import {
-  type Answers,
+  type Handlers,
   type LockstepBridge,
   REQUEST_NAMES,
   type RequestName,
@@ -130,8 +130,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
 
   function send(text: string, re: MessageId | null): Result<MessageId, PeerError> {
     if (answers.refusal !== null) return { ok: false, error: answers.refusal };
-    const said = { kind: 'text', text, ...(re !== null && { re }) } as const;
-    emit('message-accepted', waitingMessage(text, { said }));
+    const payload = { kind: 'text', text, ...(re !== null && { re }) } as const;
+    emit('message-accepted', waitingMessage(text, { payload }));
     return ok('message');
   }
 
@@ -141,7 +141,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   }
 
   /** Requests without a handler here succeed silently. */
-  const own: Partial<Answers<Requests>> = {
+  const own: Partial<Handlers<Requests>> = {
     getApp: () => answers.app,
     selectGroup: ({ group }) => {
       change({ ...answers.app, selected: group });

@@ -149,8 +149,8 @@ let made = 0;
 /** An own pending message; each call generates a new id unless one is given. */
 export function waitingMessage(text: string, part: Partial<PendingMessage> = {}): PendingMessage {
   made += 1;
-  const said = { kind: 'text', text } as const;
-  return { id: `w${made}`, author: keyOf(1), said, sentAt: Date.now(), n: null, ...part };
+  const payload = { kind: 'text', text } as const;
+  return { id: `w${made}`, author: keyOf(1), payload, sentAt: Date.now(), n: null, ...part };
 }
 
 export function openPhase(): Extract<GroupPhase, { kind: 'open' }> {
@@ -243,7 +243,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     status: status(),
     conversation: conversationOf([]),
     pending: [],
-    compared: [],
+    verifiedKeys: [],
     presence: { writing: [], readTo: {}, lastSeen: {}, seenBy: [] },
     draft: '',
     draftTarget: null,

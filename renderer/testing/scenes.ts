@@ -439,7 +439,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     talk(1234, { status: status({ role: 'candidate', leader: null, established: false }) }),
   belonging: () => ({
     ...talk(14, {
-      compared: [keyOf(1), keyOf(2)],
+      verifiedKeys: [keyOf(1), keyOf(2)],
       status: status({
         members: [
           { ...member(1), voter: true, admin: true },

@@ -9,7 +9,7 @@ const WINDOW_BYTES_MIN = 4 * 1024;
 const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 const WINDOW_BYTES_FIRST = 32 * 1024;
 /** Tolerated delay above the minimum round-trip time. */
-const PATIENCE_MS = 12;
+const DELAY_TARGET_MS = 12;
 /** One reply delayed by this much shrinks the window. Smaller delays must recur to do so. */
 const LATE_MS = 100;
 const LATE_ANSWERS = 3;
@@ -26,7 +26,7 @@ export class CongestionWindow {
   note(pingMs: number): void {
     this.#bestMs = Math.min(this.#bestMs, pingMs);
     const lateMs = pingMs - this.#bestMs;
-    if (lateMs <= PATIENCE_MS) {
+    if (lateMs <= DELAY_TARGET_MS) {
       this.#late = Math.max(0, this.#late - 1);
       this.#resize(this.#hasBeenLate ? 1.1 : 2);
       return;

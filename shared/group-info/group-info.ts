@@ -42,7 +42,7 @@ interface Origin extends Attribution {
 /** A record, with its author's rights at that point of the log. */
 interface Step {
   readonly record: Origin;
-  readonly said: Payload;
+  readonly payload: Payload;
   readonly isAdmin: boolean;
   /** A deletion's signature is checked only once a pin depends on it. Other steps are signed. */
   readonly isSigned: () => boolean;
@@ -71,16 +71,16 @@ class InfoState {
     return copy;
   }
 
-  apply({ isAdmin, isSigned, record, said }: Step): void {
+  apply({ isAdmin, isSigned, record, payload }: Step): void {
     const { by } = record;
-    if (said.kind === 'deletion') this.#delete(said.message, by, isSigned);
-    else if (said.kind === 'hiding' && isAdmin) this.#hide(said.message, said.isHidden);
-    else if (said.kind === 'member-picture') {
-      if (said.picture === null) this.memberPictures.delete(by);
-      else this.memberPictures.set(by, pictureRecordOf(said.picture, record));
-    } else if (said.kind === 'group-info' && (isAdmin || !said.asAdmin)) {
-      if (isPermitted(said.change, said.asAdmin, this.isRestricted))
-        this.#change(said.change, record);
+    if (payload.kind === 'deletion') this.#delete(payload.message, by, isSigned);
+    else if (payload.kind === 'hiding' && isAdmin) this.#hide(payload.message, payload.isHidden);
+    else if (payload.kind === 'member-picture') {
+      if (payload.picture === null) this.memberPictures.delete(by);
+      else this.memberPictures.set(by, pictureRecordOf(payload.picture, record));
+    } else if (payload.kind === 'group-info' && (isAdmin || !payload.asAdmin)) {
+      if (isPermitted(payload.change, payload.asAdmin, this.isRestricted))
+        this.#change(payload.change, record);
     }
   }
 
@@ -146,7 +146,7 @@ export class GroupInfo {
     const { author, id, seq } = message;
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;
-    if (step.said.kind === 'deletion' || rights.isFinalMember(author)) this.#final.apply(step);
+    if (step.payload.kind === 'deletion' || rights.isFinalMember(author)) this.#final.apply(step);
     this.#pending.delete(id);
     this.#withPending = null;
     return this.#mayChange(step);
@@ -164,13 +164,13 @@ export class GroupInfo {
 
   /** Like {@link applyPending}, for a decoded message whose signature is already verified. */
   noteDecoded(
-    { author, device = author, id, said, sentAt }: PendingMessage,
+    { author, device = author, id, payload, sentAt }: PendingMessage,
     rights: Pick<Rights, 'admins'>,
   ): void {
     const record = { id, device, by: author, at: sentAt };
     this.#pending.set(id, {
       record,
-      said,
+      payload,
       isAdmin: rights.admins.has(device),
       isSigned: () => true,
     });
@@ -185,12 +185,12 @@ export class GroupInfo {
     const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
     const record = { id, device: author, by: rights.personOf(author), at: sentAt };
     const isSigned = (): boolean => this.#isSigned(copy);
-    return { record, said: payloadOf(copy.body), isAdmin: !isDeletion && isAdmin(), isSigned };
+    return { record, payload: payloadOf(copy.body), isAdmin: !isDeletion && isAdmin(), isSigned };
   }
 
-  #mayChange({ said }: Step): boolean {
-    if (said.kind === 'group-info' && said.change.verb === 'pin') this.#hasSeenPin = true;
-    return said.kind === 'deletion' || said.kind === 'hiding' ? this.#hasSeenPin : true;
+  #mayChange({ payload }: Step): boolean {
+    if (payload.kind === 'group-info' && payload.change.verb === 'pin') this.#hasSeenPin = true;
+    return payload.kind === 'deletion' || payload.kind === 'hiding' ? this.#hasSeenPin : true;
   }
 
   get #current(): InfoState {
@@ -236,12 +236,12 @@ export class GroupInfo {
   picturesToKeep(): readonly { readonly of: PersonKey | null; readonly picture: PictureRecord }[] {
     const { isRestricted, memberPictures, picture } = this.#current;
     const candidates = new Map<string, readonly [PersonKey | null, PictureRecord | null]>();
-    for (const { isAdmin, record, said } of this.#pending.values()) {
+    for (const { isAdmin, record, payload } of this.#pending.values()) {
       const note = (of: PersonKey | null, file: PictureFile | null): unknown =>
         candidates.set(`${of} ${record.device}`, [of, file && pictureRecordOf(file, record)]);
-      if (said.kind === 'member-picture') note(record.by, said.picture);
-      if (said.kind !== 'group-info' || said.change.verb !== 'picture') continue;
-      if (isAdmin || !isRestricted) note(null, said.change.picture);
+      if (payload.kind === 'member-picture') note(record.by, payload.picture);
+      if (payload.kind !== 'group-info' || payload.change.verb !== 'picture') continue;
+      if (isAdmin || !isRestricted) note(null, payload.change.picture);
     }
     const all = [[null, picture] as const, ...memberPictures, ...candidates.values()];
     return all.flatMap(([of, one]) => (one === null ? [] : [{ of, picture: one }]));

@@ -453,7 +453,7 @@ export interface GroupSnapshot {
   /** Absent unless the group uses the mailbox. */
   readonly deliveries?: readonly MailDelivery[];
   /** The members whose keys the user has verified on this computer. */
-  readonly compared: readonly PersonKey[];
+  readonly verifiedKeys: readonly PersonKey[];
   /** The group's saved messages; absent if there are none. */
   readonly saved?: readonly MessageId[];
   /** Unsent text of the composer in the conversation's topic. */

@@ -44,12 +44,12 @@ import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, SAVED_MAX } from '.
 import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 import {
   draftTarget,
-  announced,
+  notificationLevel,
   bytes,
   fileMetadataFields,
-  friends,
+  inviteReach,
   group,
-  identity,
+  peerProfile,
   integer,
   key,
   line,
@@ -117,11 +117,11 @@ export const GROUP_REQUESTS = {
   reopenGroup: inGroup({}, formOutcome<null>),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
   setNotificationLevel: inGroup(
-    { announced: v.nullable(announced), mutedUntil: v.optional(integer(0, TIME_MAX)) },
+    { announced: v.nullable(notificationLevel), mutedUntil: v.optional(integer(0, TIME_MAX)) },
     done,
   ),
   /** Stores where the user's friends are. If an invite could not reach them there, reopens the group so that it can. */
-  setInviteReach: inGroup({ friends }, formOutcome<null>),
+  setInviteReach: inGroup({ friends: inviteReach }, formOutcome<null>),
   /** Reopens the group listening on all interfaces. The choice persists. */
   listenEverywhere: inGroup({}, formOutcome<null>),
   /** Reopens the group with access over the internet on or off. The choice persists. */
@@ -129,10 +129,10 @@ export const GROUP_REQUESTS = {
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
   runDiagnostics: inGroup({}, orNone<Finding>),
   /**
-   * Forks the group without members who never return (`alone`), or follows another member's fork (`along`). Reopens the
+   * Forks the group without members who never return (`create`), or follows another member's fork (`follow`). Reopens the
    * group.
    */
-  forkGroup: inGroup({ how: v.picklist(['alone', 'along']) }, formOutcome<null>),
+  forkGroup: inGroup({ how: v.picklist(['create', 'follow']) }, formOutcome<null>),
 };
 
 /** Read state of a group; handled by main/peer/groups/read-state.ts. */
@@ -430,8 +430,8 @@ export const WINDOW_REQUESTS = {
   getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
   /** Forwards a message with its file to another group. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
-  startGroup: ask({ ...identity, groupName: line }, formOutcome<null>),
-  joinGroup: ask({ ...identity, seed: line, invite: link, code: line }, formOutcome<null>),
+  startGroup: ask({ ...peerProfile, groupName: line }, formOutcome<null>),
+  joinGroup: ask({ ...peerProfile, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
@@ -553,7 +553,7 @@ export type Args<Name extends RequestName> =
 export type Answer<Name extends RequestName> = ReturnType<Requests[Name]['fallback']>;
 
 /** The handler methods for a request table. Expected failures are part of the answer; handlers throw only for bugs. */
-export type Answers<Table extends Partial<Requests>> = {
+export type Handlers<Table extends Partial<Requests>> = {
   readonly [Name in keyof Table & RequestName]: (
     args: Args<Name>,
   ) => Answer<Name> | Promise<Answer<Name>>;
@@ -562,23 +562,23 @@ export type Answers<Table extends Partial<Requests>> = {
 /** A request's arguments without `group`, as that group's handler gets them. */
 export type GroupArgs<Name extends RequestName> = Omit<Args<Name>, 'group'>;
 
-type AnswersInGroup<Table> = {
+type HandlersInGroup<Table> = {
   readonly [Name in keyof Table & RequestName]: (
     args: GroupArgs<Name>,
   ) => Answer<Name> | Promise<Answer<Name>>;
 };
 
-export type GroupAnswers = AnswersInGroup<typeof GROUP_REQUESTS>;
-export type ReadStateAnswers = AnswersInGroup<typeof READ_STATE_REQUESTS>;
-export type MarkAnswers = AnswersInGroup<typeof MARK_REQUESTS>;
-export type MailboxAnswers = AnswersInGroup<typeof MAILBOX_REQUESTS>;
-export type MessageAnswers = AnswersInGroup<typeof MESSAGE_REQUESTS>;
-export type ListAnswers = AnswersInGroup<typeof LIST_REQUESTS>;
-export type TopicAnswers = AnswersInGroup<typeof TOPIC_REQUESTS>;
-export type GroupInfoAnswers = AnswersInGroup<typeof GROUP_INFO_REQUESTS>;
-export type MembershipAnswers = AnswersInGroup<typeof MEMBERSHIP_REQUESTS>;
-export type FileAnswers = AnswersInGroup<typeof FILE_REQUESTS>;
-export type UserCommandAnswers = AnswersInGroup<typeof USER_COMMAND_REQUESTS>;
+export type GroupHandlers = HandlersInGroup<typeof GROUP_REQUESTS>;
+export type ReadStateHandlers = HandlersInGroup<typeof READ_STATE_REQUESTS>;
+export type MarkHandlers = HandlersInGroup<typeof MARK_REQUESTS>;
+export type MailboxHandlers = HandlersInGroup<typeof MAILBOX_REQUESTS>;
+export type MessageHandlers = HandlersInGroup<typeof MESSAGE_REQUESTS>;
+export type ListHandlers = HandlersInGroup<typeof LIST_REQUESTS>;
+export type TopicHandlers = HandlersInGroup<typeof TOPIC_REQUESTS>;
+export type GroupInfoHandlers = HandlersInGroup<typeof GROUP_INFO_REQUESTS>;
+export type MembershipHandlers = HandlersInGroup<typeof MEMBERSHIP_REQUESTS>;
+export type FileHandlers = HandlersInGroup<typeof FILE_REQUESTS>;
+export type UserCommandHandlers = HandlersInGroup<typeof USER_COMMAND_REQUESTS>;
 
 /** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {

@@ -41,7 +41,7 @@ export function listOf<Item extends v.GenericSchema>(item: Item, max: number) {
   return v.pipe(v.array(item), v.maxLength(max), v.readonly());
 }
 
-export const identity = {
+export const peerProfile = {
   id: v.nullable(integer(1, PEER_ID_MAX)),
   name: line,
   host: line,
@@ -85,16 +85,16 @@ export const draftTarget = v.variant('kind', [
   v.strictObject({ kind: v.literal('edit'), message, text, typed: text }),
 ]);
 
-export const announced = v.picklist(['off', 'calls', 'all']);
+export const notificationLevel = v.picklist(['off', 'calls', 'all']);
 
-export const friends = v.picklist(['here', 'elsewhere']);
+export const inviteReach = v.picklist(['here', 'elsewhere']);
 
 export const settings = v.strictObject({
   language: v.picklist(LANGUAGE_CHOICES),
   theme: v.picklist(['system', 'light', 'dark']),
   statusPanel: v.boolean(),
   protocol: v.boolean(),
-  notifications: announced,
+  notifications: notificationLevel,
   previews: v.boolean(),
   showWriting: v.boolean(),
   showReading: v.boolean(),

@@ -8,8 +8,8 @@ import { orderBacklog, orderDecodedBacklog } from './backlog-order.ts';
 const CONTEXT = { self: keyOf(9), now: 1_000 };
 const TEXT = { kind: 'text', text: '' };
 
-function item(n, author, sentAt, { after = null, said = TEXT } = {}) {
-  return { id: idOf(n), author: keyOf(author), after: after && idOf(after), sentAt, said };
+function item(n, author, sentAt, { after = null, payload = TEXT } = {}) {
+  return { id: idOf(n), author: keyOf(author), after: after && idOf(after), sentAt, payload };
 }
 
 const numbersOf = (items) => items.map(({ id }) => Number.parseInt(id.slice(-12), 16));
@@ -41,8 +41,8 @@ describe('the order of a backlog', () => {
   });
 
   test('lets a closing overtake a backdated pick, but not one that arrived before it', () => {
-    const pick = { said: { kind: 'pick', message: idOf(1), option: 1, isOn: true } };
-    const closing = { after: 1, said: { kind: 'closing', message: idOf(1), asAdmin: false } };
+    const pick = { payload: { kind: 'pick', message: idOf(1), option: 1, isOn: true } };
+    const closing = { after: 1, payload: { kind: 'closing', message: idOf(1), asAdmin: false } };
     expect(
       order(item(1, 1, 1), item(2, 2, 20, pick), item(3, 1, 30, closing), item(4, 3, 25, pick)),
     ).toEqual([1, 2, 3, 4]);
@@ -66,17 +66,17 @@ describe('the order of a backlog', () => {
   });
 
   test('a revocation does not wait for a text of its author that a fast clock has postdated', () => {
-    const revocation = { after: 2, said: { kind: 'revocation', invite: 'i' } };
-    const admission = { said: { kind: 'admission', who: keyOf(5), invite: { key: 'i' } } };
+    const revocation = { after: 2, payload: { kind: 'revocation', invite: 'i' } };
+    const admission = { payload: { kind: 'admission', who: keyOf(5), invite: { key: 'i' } } };
     const admin = [item(1, 1, 900), item(2, 1, 10, { after: 1 }), item(3, 1, 20, revocation)];
     expect(order(item(4, 2, 30, admission), ...admin)).toEqual([1, 2, 3, 4]);
   });
 
   test('keeps a filing directly before its message, and behind its topic', () => {
     const opening = item(4, 3, 40, {
-      said: { kind: 'topic', verb: 'open', topic: 't', name: 'T' },
+      payload: { kind: 'topic', verb: 'open', topic: 't', name: 'T' },
     });
-    const filing = item(1, 1, 10, { said: { kind: 'filing', topic: 't' } });
+    const filing = item(1, 1, 10, { payload: { kind: 'filing', topic: 't' } });
     expect(order(filing, item(2, 2, 45), item(3, 1, 50, { after: 1 }), opening)).toEqual([
       4, 2, 1, 3,
     ]);
@@ -90,12 +90,12 @@ describe('the order of a backlog', () => {
     const property = fc.property(drawn, (rows) => {
       const last = new Map();
       const items = rows.map(([author, sentAt, target, kind], i) => {
-        const said = [
+        const payload = [
           { ...TEXT, re: idOf(target) },
           { kind: 'filing', topic: 't' },
           { kind: 'closing', message: idOf(target) },
         ][kind];
-        const made = item(i + 1, author, sentAt, { after: last.get(author) ?? null, said });
+        const made = item(i + 1, author, sentAt, { after: last.get(author) ?? null, payload });
         last.set(author, i + 1);
         return made;
       });

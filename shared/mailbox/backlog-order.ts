@@ -29,7 +29,7 @@ export interface BacklogItem {
   readonly sentAt: number;
   /** See `PendingMessage.signedAt`. */
   readonly signedAt?: number;
-  readonly said: Payload;
+  readonly payload: Payload;
 }
 
 /** A vertex of the dependency graph: one message, or a filing with its message. */
@@ -63,7 +63,7 @@ export function orderBacklog<Item extends Message>(
   const items = messages.map((message) => {
     const { after, author, body, id, sentAt } = message;
     const person = context.personOf?.(author) ?? author;
-    return { id, author: person, device: author, after, sentAt, said: payloadOf(body), message };
+    return { id, author: person, device: author, after, sentAt, payload: payloadOf(body), message };
   });
   return orderDecodedBacklog(items, context).map(({ message }) => message);
 }
@@ -128,7 +128,7 @@ function verticesOf<Item extends BacklogItem>(
     if (deviceOf(item) === self) nextOwn = time;
     vertices.set(item, {
       items: [item],
-      isUrgent: URGENT.has(item.said.kind),
+      isUrgent: URGENT.has(item.payload.kind),
       time,
       id: item.id,
       successors: [],
@@ -140,7 +140,7 @@ function verticesOf<Item extends BacklogItem>(
   }
   for (const [item, before] of predecessors) {
     const vertex = vertices.get(item);
-    const isFiled = before.said.kind === 'filing' && item.said.kind !== 'filing';
+    const isFiled = before.payload.kind === 'filing' && item.payload.kind !== 'filing';
     if (vertex === undefined || !isFiled || vertices.get(before)?.items.length !== 1) continue;
     vertex.items.unshift(before);
     vertices.set(before, vertex);
@@ -171,7 +171,7 @@ function* dependenciesOf<Item extends BacklogItem>(
   const providers = new Map<string, Item>();
   for (const item of items.toReversed()) {
     providers.set(item.id, item);
-    const provided = providedBy(item.said);
+    const provided = providedBy(item.payload);
     if (provided !== null) providers.set(provided, item);
   }
   // A closing or revocation does not overtake the picks or admissions that both arrived and were written before it. Its author
@@ -179,14 +179,14 @@ function* dependenciesOf<Item extends BacklogItem>(
   const uses = new Map<string, Item[]>();
   for (const item of items) {
     for (const needed of neededBy(item)) yield [providers.get(needed), item];
-    const { said } = item;
-    if (said.kind === 'pick' || said.kind === 'admission') {
-      const used = said.kind === 'pick' ? said.message : said.invite.key;
+    const { payload } = item;
+    if (payload.kind === 'pick' || payload.kind === 'admission') {
+      const used = payload.kind === 'pick' ? payload.message : payload.invite.key;
       const earlier = uses.get(used);
       if (earlier === undefined) uses.set(used, [item]);
       else earlier.push(item);
-    } else if (said.kind === 'closing' || said.kind === 'revocation') {
-      const ended = said.kind === 'closing' ? said.message : said.invite;
+    } else if (payload.kind === 'closing' || payload.kind === 'revocation') {
+      const ended = payload.kind === 'closing' ? payload.message : payload.invite;
       for (const use of uses.get(ended)?.splice(0) ?? [])
         if (timeOf(use) <= timeOf(item)) yield [use, item];
     }
@@ -211,20 +211,21 @@ function providedBy(payload: Payload): string | null {
 }
 
 /** Message ids, and the results of {@link providedBy}. */
-function* neededBy({ author, device = author, said }: BacklogItem): Generator<string> {
-  const { kind } = said;
+function* neededBy({ author, device = author, payload }: BacklogItem): Generator<string> {
+  const { kind } = payload;
   yield `member ${device}`;
-  if ('message' in said) yield said.message;
-  if (kind === 'text' && said.re !== undefined) yield said.re;
-  if (kind === 'pick') yield `option ${said.message} ${said.option}`;
-  if (kind === 'admission') yield `member ${said.invite.maker}`;
-  if (kind === 'admission' && said.invite.device === 'recovery') yield `invite ${said.invite.key}`;
-  if (kind === 'revocation') yield `invite ${said.invite}`;
+  if ('message' in payload) yield payload.message;
+  if (kind === 'text' && payload.re !== undefined) yield payload.re;
+  if (kind === 'pick') yield `option ${payload.message} ${payload.option}`;
+  if (kind === 'admission') yield `member ${payload.invite.maker}`;
+  if (kind === 'admission' && payload.invite.device === 'recovery')
+    yield `invite ${payload.invite.key}`;
+  if (kind === 'revocation') yield `invite ${payload.invite}`;
   if (kind === 'removal' || kind === 'retirement' || kind === 'appointment')
-    yield `member ${said.who}`;
-  if (kind === 'filing' || kind === 'move' || (kind === 'topic' && said.verb !== 'open'))
-    yield `topic ${said.topic}`;
-  const isByAdmin = 'asAdmin' in said ? said.asAdmin : BY_ADMINS.has(kind);
+    yield `member ${payload.who}`;
+  if (kind === 'filing' || kind === 'move' || (kind === 'topic' && payload.verb !== 'open'))
+    yield `topic ${payload.topic}`;
+  const isByAdmin = 'asAdmin' in payload ? payload.asAdmin : BY_ADMINS.has(kind);
   if (isByAdmin) yield `admin ${author}`;
 }
 

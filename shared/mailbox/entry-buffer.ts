@@ -4,7 +4,7 @@
  */
 import type { PeerKey, Seq } from '../model.ts';
 import { bytesEqual, type ChainHash, type Entry, type Position } from '../protocol/types.ts';
-import type { CommitClaim } from '../record/mailbox.ts';
+import type { CheckpointRecord } from '../record/mailbox.ts';
 import type { EntryRun } from './letter.ts';
 
 /** The buffer's capacity in bytes, overhead included. The oldest entries are evicted first; a refill fetches them again. */
@@ -13,7 +13,7 @@ const ENTRY_OVERHEAD = 256;
 const CLAIMS_MAX = 1_024;
 
 /** A commit claim whose signature has been verified. */
-export interface SignedClaim extends CommitClaim {
+export interface SignedClaim extends CheckpointRecord {
   readonly by: PeerKey;
 }
 
@@ -76,7 +76,7 @@ export class EntryBuffer {
   }
 
   /** The entries after `commit` up to the claim; null while one of them is missing. */
-  runTo(claim: CommitClaim, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
+  runTo(claim: CheckpointRecord, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
     const entries: Entry[] = [];
     let link = this.#byHash.get(keyOf(claim.hash));
     for (let seq = claim.seq; link?.entry.seq === seq && seq > commit; seq--) {

@@ -25,7 +25,7 @@ import {
 } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { type PushSection, readPushSection, writePushSection } from '../push/section.ts';
-import { type CommitClaim, encodeCommitClaim } from '../record/mailbox.ts';
+import { type CheckpointRecord, encodeCheckpointRecord } from '../record/mailbox.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
 
@@ -38,7 +38,7 @@ const RECIPIENTS_MAX = 255;
 const HEADS_MAX = 1_024;
 
 /** A voter's signed claim. Any member may forward it. */
-export interface SignedCheckpoint extends CommitClaim {
+export interface SignedCheckpoint extends CheckpointRecord {
   readonly by: PeerKey;
   /** Over {@link checkpointSignedBytes}. */
   readonly signature: Uint8Array;
@@ -103,11 +103,11 @@ export function recipientOf(key: PeerKey): number {
   return Number.parseInt(key.slice(0, 2 * RECIPIENT_BYTES), 16);
 }
 
-export function checkpointSignedBytes(group: Uint8Array, claim: CommitClaim): Uint8Array {
+export function checkpointSignedBytes(group: Uint8Array, claim: CheckpointRecord): Uint8Array {
   const w = new ByteWriter();
   w.bytes(encodeUtf8('lockstep checkpoint\0'));
   w.bytes(group);
-  w.bytes(encodeCommitClaim(claim));
+  w.bytes(encodeCheckpointRecord(claim));
   return w.take();
 }
 

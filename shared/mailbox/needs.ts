@@ -23,7 +23,7 @@ const WINDOW_ENTRIES = 2_048;
 /** A device that lacks more entries than this needs a connection for them. */
 export const REFILL_ENTRIES_MAX = 10_000;
 /** Expired mail is reposted only for devices heard within this window. Other devices get it after their next letter. */
-const PATIENCE_MS = 2 * RETENTION_MS;
+const REPOST_WINDOW_MS = 2 * RETENTION_MS;
 
 /**
  * What must be posted for one record:
@@ -31,11 +31,15 @@ const PATIENCE_MS = 2 * RETENTION_MS;
  * - `stored`: each device that lacks it can fetch it, or has been silent for too long.
  * - `fresh`: it was never posted.
  * - `repair`: it was posted, but a device that lacks it can't fetch it.
- * - `short`: a copy on one of `relays` is missing. `isDuty`: this peer has written or posted the record.
+ * - `under-replicated`: a copy on one of `relays` is missing. `isResponsible`: this peer has written or posted the record.
  */
 export type Need =
   | { readonly kind: 'held' | 'stored' | 'fresh' | 'repair' }
-  | { readonly kind: 'short'; readonly relays: readonly string[]; readonly isDuty: boolean };
+  | {
+      readonly kind: 'under-replicated';
+      readonly relays: readonly string[];
+      readonly isResponsible: boolean;
+    };
 
 /** A device, on one of the lists of relays that it may be reading. */
 interface Reader {
@@ -49,9 +53,9 @@ interface Reader {
   readonly fetchable: ReadonlySet<Deposit>;
   /** The deposits that need no repost: `fetchable`, plus live welcomes and this peer's live letters. */
   readonly served: ReadonlySet<Deposit>;
-  /** This peer has heard from the device within {@link PATIENCE_MS}. */
+  /** This peer has heard from the device within {@link REPOST_WINDOW_MS}. */
   readonly isAwaited: boolean;
-  /** The device was heard, or its keys were published, within {@link PATIENCE_MS}. This peer then reposts its own letters. */
+  /** The device was heard, or its keys were published, within {@link REPOST_WINDOW_MS}. This peer then reposts its own letters. */
   readonly isRecent: boolean;
   /** The lists of relays on which to post its welcome, the best first. Empty if it needs none. */
   readonly welcomeLists: readonly (readonly string[])[];
@@ -133,8 +137,8 @@ export class Needs {
     const served = new Set(
       live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
     );
-    const isAwaited = known.heardAt > 0 && wall - known.heardAt < PATIENCE_MS;
-    const isRecent = isAwaited || wall - device.publishedAt < PATIENCE_MS;
+    const isAwaited = known.heardAt > 0 && wall - known.heardAt < REPOST_WINDOW_MS;
+    const isRecent = isAwaited || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
       device,
       relays,
@@ -180,7 +184,7 @@ export class Needs {
   #needOf(lacking: readonly Reader[], deposits: readonly Deposit[], isOwn: boolean): Need {
     if (lacking.length === 0) return { kind: 'held' };
     if (deposits.length === 0) return { kind: 'fresh' };
-    const isDuty =
+    const isResponsible =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     const hasPosted = deposits.some(({ from }) => from === this.#self);
     const wanted = new Set<string>();
@@ -191,12 +195,14 @@ export class Needs {
       const isCurrent = relays === this.#group.relays;
       if (isCurrent && addresses.length === 0) {
         if (isRenewed || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
-      } else if (addresses.length < (isDuty ? COPIES : 1) && (isCurrent || isRenewed)) {
+      } else if (addresses.length < (isResponsible ? COPIES : 1) && (isCurrent || isRenewed)) {
         for (const relay of relays)
           if (!addresses.includes(this.#addresses.get(relay) ?? '')) wanted.add(relay);
       }
     }
-    return wanted.size === 0 ? { kind: 'stored' } : { kind: 'short', relays: [...wanted], isDuty };
+    return wanted.size === 0
+      ? { kind: 'stored' }
+      : { kind: 'under-replicated', relays: [...wanted], isResponsible };
   }
 
   /**
@@ -278,7 +284,8 @@ export class Needs {
     return [either, asEntry].every((some) => {
       const need = this.#needOf(lacking, some, true);
       // Relays are mostly replaced because they are gone, so nobody waits for a copy there.
-      if (need.kind === 'short') return need.relays.some((one) => this.#group.relays.includes(one));
+      if (need.kind === 'under-replicated')
+        return need.relays.some((one) => this.#group.relays.includes(one));
       return need.kind !== 'stored';
     });
   }

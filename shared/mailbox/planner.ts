@@ -199,19 +199,23 @@ export class Planner {
   /** Plans a missing copy, but only on a relay that can take it now: a waiting post would hold up the texts. */
   *#copy(): Planning<Job | null> {
     const { now, relays } = this.#situation;
-    const short = [...this.#messages, ...this.#entries].filter((need) => need.kind === 'short');
-    if (short.length === 0) {
+    const underReplicated = [...this.#messages, ...this.#entries].filter(
+      (need) => need.kind === 'under-replicated',
+    );
+    if (underReplicated.length === 0) {
       this.#parts.pacing.notDue('copy');
       return null;
     }
     this.#wakeBy(now.monotonic + TOKEN_MS);
     // A relay may have a copy that it has not delivered yet.
     const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
-    const delayMs = short.some(({ isDuty }) => isDuty) ? unreadMs : this.#sharedDelayMs;
+    const delayMs = underReplicated.some(({ isResponsible }) => isResponsible)
+      ? unreadMs
+      : this.#sharedDelayMs;
     if (!this.#isReady('copy', true, delayMs)) return null;
     for (const { url } of relays.filter(({ tokens }) => tokens > 0)) {
       const selection = yield* this.#select(
-        (need) => need.kind === 'short' && need.relays.includes(url),
+        (need) => need.kind === 'under-replicated' && need.relays.includes(url),
       );
       if (selection !== null) return { kind: 'records', task: 'copy', selection, relays: [url] };
     }

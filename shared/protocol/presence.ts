@@ -26,7 +26,7 @@ export type TracePresence =
   /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */
   | { readonly kind: 'trace-subscribe'; readonly isSubscribed: boolean }
   /** The sender's trace events (shared/trace) as JSON, and its clock. */
-  | { readonly kind: 'trace-events'; readonly at: number; readonly facts: string };
+  | { readonly kind: 'trace-events'; readonly at: number; readonly eventsJson: string };
 
 /** First kind byte of presence frames. Connection-level frames start at 0xf0. */
 export const PRESENCE_KINDS_FROM = 0xe0;
@@ -60,7 +60,7 @@ export function encodePresence(presence: Presence, headroom = 0): Uint8Array {
     case 'trace-events':
       shared.u8(TRACE_EVENTS);
       shared.f64(presence.at);
-      shared.bytes(encodeUtf8(presence.facts));
+      shared.bytes(encodeUtf8(presence.eventsJson));
       break;
     case 'dial-back':
       shared.u8(DIAL_BACK);
@@ -96,8 +96,8 @@ function readPresence(reader: ByteReader): Presence | null {
       return { kind: 'trace-subscribe', isSubscribed: reader.flag() };
     case TRACE_EVENTS: {
       const at = reader.f64();
-      const facts = decodeUtf8(reader.bytes(reader.remaining));
-      return facts === null ? null : { kind: 'trace-events', at, facts };
+      const eventsJson = decodeUtf8(reader.bytes(reader.remaining));
+      return eventsJson === null ? null : { kind: 'trace-events', at, eventsJson };
     }
     case DIAL_BACK:
       return { kind: 'dial-back' };

@@ -92,7 +92,7 @@ test('a retirement ends the invites by and for a device, but not its recorded re
     );
   expect(problems()).toEqual(['revoked', 'revoked', 'revoked', 'revoked', null]);
   roster.applyPending(by(ada, { kind: 'remove', who: ben }));
-  expect(new Set(problems())).toEqual(new Set(['maker']));
+  expect(new Set(problems())).toEqual(new Set(['inviter-removed']));
 });
 
 test('no member takes over a recovery invite, or reopens one that was revoked', () => {

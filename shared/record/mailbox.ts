@@ -39,7 +39,7 @@ export interface MailKeys {
 }
 
 /** A voter's statement that the log is committed up to `seq`, with this chain hash. */
-export interface CommitClaim {
+export interface CheckpointRecord {
   readonly seq: Seq;
   readonly hash: Uint8Array;
 }
@@ -105,7 +105,7 @@ export function decodeMailKeys(content: Uint8Array): { readonly keys: MailKeys |
   return decodeWhole(content, (r) => ({ keys: r.remaining === 0 ? null : readMailKeys(r) }));
 }
 
-export function encodeCommitClaim({ hash, seq }: CommitClaim): Uint8Array {
+export function encodeCheckpointRecord({ hash, seq }: CheckpointRecord): Uint8Array {
   const w = new ByteWriter();
   w.u53(seq);
   w.bytes(hash);
@@ -113,6 +113,6 @@ export function encodeCommitClaim({ hash, seq }: CommitClaim): Uint8Array {
 }
 
 /** Null if malformed. */
-export function decodeCommitClaim(content: Uint8Array): CommitClaim | null {
+export function decodeCheckpointRecord(content: Uint8Array): CheckpointRecord | null {
   return decodeWhole(content, (r) => ({ seq: r.u53(), hash: r.bytes(HASH_BYTES) }));
 }

@@ -27,7 +27,7 @@ import {
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { ADMISSION, OWN_ADMISSION, SIGNATURE_BYTES } from './record.ts';
+import { ADMISSION, DEVICE_ADMISSION, SIGNATURE_BYTES } from './record.ts';
 
 /** A permission to join, signed by the member who made it. */
 export interface Invite {
@@ -133,7 +133,7 @@ export function verifyAdmission(admission: Admission, verify: Verify): boolean {
 
 /** The type of the record that holds this admission. */
 export function admissionTypeOf({ invite }: Admission): number {
-  return invite.device === undefined ? ADMISSION : OWN_ADMISSION;
+  return invite.device === undefined ? ADMISSION : DEVICE_ADMISSION;
 }
 
 export function encodeInvite(invite: MadeInvite): Uint8Array {

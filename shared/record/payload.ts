@@ -59,8 +59,8 @@ import {
   type OptionPick,
 } from './list.ts';
 import {
-  type CommitClaim,
-  decodeCommitClaim,
+  type CheckpointRecord,
+  decodeCheckpointRecord,
   decodeMailKeys,
   decodeRelayChoice,
   type MailKeys,
@@ -109,9 +109,9 @@ import {
   MEMBER_PICTURE,
   MOVE,
   OPTION,
-  OWN_ADMISSION,
-  OWN_DELETION,
-  OWN_INVITE,
+  DEVICE_ADMISSION,
+  DEVICE_DELETION,
+  DEVICE_INVITE,
   PICK,
   REACTION,
   REDUCED_PICTURE,
@@ -189,7 +189,7 @@ export type Payload =
   | ({ readonly kind: 'blob-pointer' } & BlobPointer)
   /** Null withdraws the author's keys. */
   | { readonly kind: 'mailbox-key'; readonly keys: MailKeys | null }
-  | ({ readonly kind: 'checkpoint' } & CommitClaim)
+  | ({ readonly kind: 'checkpoint' } & CheckpointRecord)
   | ({ readonly kind: 'learner' } & LearnerStatement)
   /** Forbids or allows learners, if the author is an admin. */
   | ({ readonly kind: 'browsers' } & BrowserPolicy)
@@ -233,7 +233,7 @@ export function pendingMessageOf(
     ...(person !== author && { device: author }),
     after,
     sentAt,
-    said: payload,
+    payload,
     n,
   };
 }
@@ -270,7 +270,7 @@ function decodePayload(bytes: Uint8Array): Payload {
     case REDUCED_PICTURE:
       return as('reduced-picture', decodeReducedPicture(content));
     case DELETION:
-    case OWN_DELETION: {
+    case DEVICE_DELETION: {
       const message = deletionTargetOf(bytes);
       return message === null ? UNKNOWN : { kind: 'deletion', message };
     }
@@ -303,15 +303,15 @@ function decodePayload(bytes: Uint8Array): Payload {
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   // Older apps know only the plain types, so those never link a device.
   const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
-    (device !== undefined) === (type === OWN_INVITE || type === OWN_ADMISSION);
+    (device !== undefined) === (type === DEVICE_INVITE || type === DEVICE_ADMISSION);
   switch (type) {
     case INVITE:
-    case OWN_INVITE: {
+    case DEVICE_INVITE: {
       const invite = decodeInvite(content);
       return as('invite', invite && fits(invite) ? invite : null);
     }
     case ADMISSION:
-    case OWN_ADMISSION: {
+    case DEVICE_ADMISSION: {
       const admission = decodeAdmission(content);
       return as('admission', admission && fits(admission.invite) ? admission : null);
     }
@@ -356,7 +356,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
     case BROWSERS:
       return as('browsers', decodeBrowserPolicy(content));
     case CHECKPOINT:
-      return as('checkpoint', decodeCommitClaim(content));
+      return as('checkpoint', decodeCheckpointRecord(content));
     default:
       return UNKNOWN;
   }

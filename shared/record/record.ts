@@ -102,13 +102,13 @@ export const BROWSERS = 84;
 /** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
 export const PUSH = 85;
 /** Like {@link INVITE}, for another device of the author's person. */
-export const OWN_INVITE = 86;
+export const DEVICE_INVITE = 86;
 /** Like {@link ADMISSION}, with such an invite. The new device has countersigned it. */
-export const OWN_ADMISSION = 87;
+export const DEVICE_ADMISSION = 87;
 /** Ends the membership of one device. Its person stays. */
 export const RETIREMENT = 88;
 /** Deletes a record that another device of the author's person has written (device-deletion.ts). */
-export const OWN_DELETION = 89;
+export const DEVICE_DELETION = 89;
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
 export const DIRECT = 92;
 /** In a direct chat, proves who one of its two persons is in another group. */
@@ -267,7 +267,7 @@ export function isAddition(bytes: Uint8Array): boolean {
 
 /** True for the admission of a person or of a linked device. */
 export function isAdmission(bytes: Uint8Array): boolean {
-  return bytes[0] === ADMISSION || bytes[0] === OWN_ADMISSION;
+  return bytes[0] === ADMISSION || bytes[0] === DEVICE_ADMISSION;
 }
 
 /** True for a removal or a retirement, which take effect as soon as they are seen. */

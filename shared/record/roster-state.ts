@@ -36,9 +36,9 @@ export interface InviteState extends Invite {
 /** Why an admission is rejected. */
 export type AdmissionProblem =
   /** A signature is invalid, or a direct chat allows only another invite. */
-  | 'false'
+  | 'invalid'
   /** An admin has removed the invite's maker. */
-  | 'maker'
+  | 'inviter-removed'
   /** The invite's maker, or a direct chat's terms, are not known to this peer yet. */
   | 'unknown'
   | 'expired'
@@ -280,17 +280,17 @@ export class RosterState {
     const { invite, who } = admission;
     if (this.removed.has(who)) return 'removed';
     if (!this.admittedDevices.has(invite.maker)) return 'unknown';
-    if (!this.hasPersonOf(invite.maker)) return 'maker';
+    if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
     if (this.isChat && this.direct === null && invite.device === undefined) return 'unknown';
     if (this.direct !== null && invite.device === undefined) {
-      if (invite.key !== this.direct.invite) return 'false';
+      if (invite.key !== this.direct.invite) return 'invalid';
       if (this.#personCount > 1) return 'used';
     }
     if (invite.until !== 0 && at > invite.until) return 'expired';
     if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
-    return areSigned(admission) ? null : 'false';
+    return areSigned(admission) ? null : 'invalid';
   }
 }
 

@@ -30,7 +30,7 @@ import {
   MAILBOX,
   MEMBER_NAME,
   needsAdmin,
-  OWN_INVITE,
+  DEVICE_INVITE,
   RETIREMENT,
 } from './record.ts';
 
@@ -197,7 +197,7 @@ export class Roster {
   #isMembershipRecord(message: Message): boolean {
     const type = message.body[0] ?? 0;
     if (type === DIRECT) return this.#checks.isSigned(message);
-    const isOfDevices = type >= OWN_INVITE && type <= RETIREMENT;
+    const isOfDevices = type >= DEVICE_INVITE && type <= RETIREMENT;
     return (
       (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isSigned(message)
     );

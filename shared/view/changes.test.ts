@@ -88,8 +88,8 @@ test('the same reaction of many members is counted once for each', () => {
   expect(after.kind === 'text' && after.reactions?.[0]?.by.length).toBe(200);
 });
 
-function waiting(id: string, said: Payload, part: Partial<PendingMessage> = {}): PendingMessage {
-  return { id, author: 'ada', sentAt: 7, n: null, said, ...part };
+function waiting(id: string, payload: Payload, part: Partial<PendingMessage> = {}): PendingMessage {
+  return { id, author: 'ada', sentAt: 7, n: null, payload, ...part };
 }
 
 test('pending messages are folded on top of the final rows', () => {

@@ -152,10 +152,10 @@ export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 /** `messages` must be in their current order, and their hidings must be by admins. */
 export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
-  for (const { author, said } of messages) {
-    if (said.kind !== 'hiding') continue;
-    if (said.isHidden) hiders.set(said.message, hiders.get(said.message) ?? author);
-    else hiders.delete(said.message);
+  for (const { author, payload } of messages) {
+    if (payload.kind !== 'hiding') continue;
+    if (payload.isHidden) hiders.set(payload.message, hiders.get(payload.message) ?? author);
+    else hiders.delete(payload.message);
   }
   return hiders;
 }
@@ -168,7 +168,7 @@ export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
 }
 
 /** The row of a pending message. */
-export type PendingMessageRow = Omit<PendingMessage, 'said'> & MessageRowContent;
+export type PendingMessageRow = Omit<PendingMessage, 'payload'> & MessageRowContent;
 
 /** Pending messages, folded for display. */
 export interface FoldedPending {
@@ -190,18 +190,19 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
   const admitted = new Set<PersonKey>();
   let arrived: PersonKey[] = [];
   for (const message of messages) {
-    const { said } = message;
-    switch (said.kind) {
+    const { payload } = message;
+    switch (payload.kind) {
       case 'text':
       case 'erased':
       case 'unknown':
-        lines.push([message, said]);
+        lines.push([message, payload]);
         if (arrived.length > 0) arrivals.set(message.id, arrived);
         arrived = [];
         break;
       case 'admission':
-        if (said.invite.device === undefined && !admitted.has(said.who)) arrived.push(said.who);
-        admitted.add(said.who);
+        if (payload.invite.device === undefined && !admitted.has(payload.who))
+          arrived.push(payload.who);
+        admitted.add(payload.who);
         break;
       case 'deletion':
       case 'edit':
@@ -213,9 +214,9 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'option':
       case 'closing':
       case 'move': {
-        const ofMessage = changes.get(said.message) ?? [];
-        ofMessage.push({ ...said, author: message.author });
-        changes.set(said.message, ofMessage);
+        const ofMessage = changes.get(payload.message) ?? [];
+        ofMessage.push({ ...payload, author: message.author });
+        changes.set(payload.message, ofMessage);
         break;
       }
       // The group's state already reflects these. Any row of theirs appears once they are final.
@@ -242,14 +243,14 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'void':
         break;
       default:
-        assertNever(said, 'record');
+        assertNever(payload, 'record');
     }
   }
   if (arrived.length > 0) arrivals.set(null, arrived);
-  const rows = lines.map(([message, said]) => {
+  const rows = lines.map(([message, payload]) => {
     const own = changes.get(message.id);
-    if (own !== undefined) return pendingRowOf(message, said, own);
-    const row = unchangedRows.get(message) ?? pendingRowOf(message, said, []);
+    if (own !== undefined) return pendingRowOf(message, payload, own);
+    const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);
     unchangedRows.set(message, row);
     return row;
   });
@@ -264,7 +265,7 @@ function pendingRowOf(
   content: MessageRowContent,
   changes: readonly MessageChange[],
 ): PendingMessageRow {
-  const { said: _, topic: __, ...others } = message;
+  const { payload: _, topic: __, ...others } = message;
   return {
     ...others,
     ...topicAfter(message, changes),

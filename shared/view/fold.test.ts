@@ -173,7 +173,7 @@ test('a fork gets a row that names its author', () => {
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
   const decided = { ...NOTHING_DECIDED, forks: [{ from: 3, by: ben }] };
   expect(rowsOf(byBen, EMPTY_VIEW, decided).slice(2)).toMatchObject([
-    { seq: 3, kind: 'went-on', author: ben, protocol: { away: [ada, clara] } },
+    { seq: 3, kind: 'forked', author: ben, protocol: { away: [ada, clara] } },
   ]);
 });
 

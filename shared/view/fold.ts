@@ -124,7 +124,7 @@ function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided:
       const step = foldVoters(state, entry, decided);
       const isFork = decided.forks.some(({ from }) => from === entry.seq);
       return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'went-on' })
+        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'forked' })
         : step;
     }
     case 'leader':

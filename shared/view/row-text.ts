@@ -87,8 +87,8 @@ export function rowAsText(
       return t.rows.retired(nameOf(row.author), nameOf(row.who));
     case 'departure':
       return t.rows.departed(nameOf(row.author));
-    case 'went-on':
-      return t.rows.wentOn(nameOf(row.author));
+    case 'forked':
+      return t.rows.forked(nameOf(row.author));
     case 'mailbox':
       return t.mailbox.row[row.isOn ? 'on' : 'off'](nameOf(row.author));
     case 'group-info':

@@ -50,7 +50,7 @@ export type RowContent =
   /** These people joined for the first time. */
   | { readonly kind: 'joined'; readonly people: readonly PersonKey[] }
   /** The author forked the group, without the members who were away. */
-  | { readonly kind: 'went-on' };
+  | { readonly kind: 'forked' };
 
 /** The content of a message row. */
 export type MessageRowContent =

@@ -93,7 +93,7 @@ function fakePeer(shown: JsonInterface): Peer {
   const accept = (text: string, ref: unknown): void =>
     shown.show({
       kind: 'accepted',
-      message: { id, author, said: { kind: 'text', text }, sentAt: 0, n: null },
+      message: { id, author, payload: { kind: 'text', text }, sentAt: 0, n: null },
       ref,
     });
   const act = (_: string, ref: unknown): Promise<SendOutcome> => {
@@ -101,7 +101,13 @@ function fakePeer(shown: JsonInterface): Peer {
     return Promise.resolve(ok(id));
   };
   const peer = {
-    messages: { send: accept, deleteMessage: act, hideMessage: act, nameSelf: act, nameGroup: act },
+    messages: {
+      enqueueText: accept,
+      deleteMessage: act,
+      hideMessage: act,
+      nameSelf: act,
+      nameGroup: act,
+    },
     decisionsFrom: () => NOTHING_DECIDED,
     history: {
       find: () => Promise.resolve({ author }),

@@ -36,9 +36,9 @@ import {
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   decodeRecord,
-  OWN_ADMISSION,
-  OWN_DELETION,
-  OWN_INVITE,
+  DEVICE_ADMISSION,
+  DEVICE_DELETION,
+  DEVICE_INVITE,
   RETIREMENT,
   TEXT,
 } from '../../../shared/record/record.ts';
@@ -68,7 +68,7 @@ function written(by: Identity, type: number, content: Uint8Array): Message {
 const text = written(laptop, TEXT, Buffer.from('to be deleted'));
 const deletion = written(
   phone,
-  OWN_DELETION,
+  DEVICE_DELETION,
   encodeDeviceDeletion({ message: text.id, by: phone.publicKey, path: [admission] }),
 );
 const signatures = new RecordVerifier(group);
@@ -76,8 +76,8 @@ const signatures = new RecordVerifier(group);
 export function devices(): FuzzTarget {
   const person = laptop.publicKey;
   const valid = [
-    unsigned(OWN_INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) })),
-    unsigned(OWN_ADMISSION, encodeAdmission(admission)),
+    unsigned(DEVICE_INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) })),
+    unsigned(DEVICE_ADMISSION, encodeAdmission(admission)),
     unsigned(RETIREMENT, encodeKey(phone.publicKey)),
     deletion.body,
     must(erase(sha256, text, deletion), 'the phone can delete the text'),
@@ -117,27 +117,27 @@ function check(input: FuzzInput): void {
 }
 
 function checkRecord(body: Uint8Array): void {
-  const [said, ofDevice] = [payloadOf(body), deviceDeletionIn(body)];
+  const [payload, ofDevice] = [payloadOf(body), deviceDeletionIn(body)];
   let again = ofDevice && encodeDeviceDeletion(ofDevice);
-  if (said.kind === 'retirement') again = encodeKey(said.who);
-  if (said.kind === 'invite') {
+  if (payload.kind === 'retirement') again = encodeKey(payload.who);
+  if (payload.kind === 'invite') {
     assertInvariant(
-      (said.device !== undefined) === (body[0] === OWN_INVITE),
+      (payload.device !== undefined) === (body[0] === DEVICE_INVITE),
       'an invite has the wrong type',
     );
-    again = encodeInvite(said);
+    again = encodeInvite(payload);
   }
-  if (said.kind === 'admission') {
+  if (payload.kind === 'admission') {
     assertInvariant(
-      (said.invite.device !== undefined) === (body[0] === OWN_ADMISSION),
+      (payload.invite.device !== undefined) === (body[0] === DEVICE_ADMISSION),
       'an admission has the wrong type',
     );
-    checkAdmission(said);
-    again = encodeAdmission(said);
+    checkAdmission(payload);
+    again = encodeAdmission(payload);
   }
   const content = decodeRecord(body)?.content;
   if (again !== null && content !== undefined)
-    assertInvariant(bytesEqual(again, content), `a ${said.kind} has two encodings`);
+    assertInvariant(bytesEqual(again, content), `a ${payload.kind} has two encodings`);
 }
 
 function checkAdmission(found: Admission): void {

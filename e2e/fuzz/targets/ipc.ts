@@ -222,8 +222,8 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     hasTray: () => Promise.resolve(false),
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
-  const computer = createSystemHandlers({ manager, windowSession, store, ...desktop });
-  serveRequests({ groups: manager, user, windowSession, computer }, log);
+  const system = createSystemHandlers({ manager, windowSession, store, ...desktop });
+  serveRequests({ groups: manager, user, windowSession, system }, log);
   await manager.openAll();
   openedUrls.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {

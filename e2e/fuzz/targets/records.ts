@@ -22,7 +22,7 @@ import { deletionIn, erase } from '../../../shared/record/erasure.ts';
 import { encodeBrowserPolicy, encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
 import {
-  encodeCommitClaim,
+  encodeCheckpointRecord,
   encodeMailKeys,
   encodeRelayChoice,
 } from '../../../shared/record/mailbox.ts';
@@ -201,25 +201,28 @@ function mailboxRecords(): readonly Uint8Array[] {
     record(BLOB_POINTER, encodeBlobPointer({ target: idOf(4), parts: ['ab'.repeat(32)] })),
     record(MAILBOX_KEY, encodeMailKeys(keys)),
     record(MAILBOX_KEY, encodeMailKeys(null)),
-    record(CHECKPOINT, encodeCommitClaim({ seq: 7, hash: new Uint8Array(32).fill(6) })),
+    record(CHECKPOINT, encodeCheckpointRecord({ seq: 7, hash: new Uint8Array(32).fill(6) })),
   ];
 }
 
 function checkBody([body = NOTHING]: FuzzInput): void {
   const decoded = decodeRecord(body);
-  const said = payloadOf(body);
+  const payload = payloadOf(body);
   const message = messageWith(body);
   assertInvariant(
     (decoded === null) === (message === null),
     'a record without an id, or an id without one',
   );
   if (decoded === null || message === null) {
-    const saysNothing = said.kind === 'unknown' || said.kind === 'void';
-    assertInvariant(saysNothing, `what is no record says ${said.kind}`);
+    const saysNothing = payload.kind === 'unknown' || payload.kind === 'void';
+    assertInvariant(saysNothing, `what is no record says ${payload.kind}`);
     return;
   }
   const left = isAmendment(body) ? 'void' : 'erased';
-  assertInvariant(!isErased(body) || said.kind === left, `an erased record says ${said.kind}`);
+  assertInvariant(
+    !isErased(body) || payload.kind === left,
+    `an erased record says ${payload.kind}`,
+  );
   if (isErased(body)) {
     // A deletion may be present, but no input carries a validly signed one.
     const frame = { kind: 'submit', messages: [message] } as const;
@@ -228,67 +231,67 @@ function checkBody([body = NOTHING]: FuzzInput): void {
   }
   const again = encodeRecord(decoded, decoded.proof);
   assertInvariant(Buffer.compare(again, body) === 0, 'a record is encoded to other bytes');
-  const content = contentOf(said, decoded.type);
+  const content = contentOf(payload, decoded.type);
   if (content !== null) {
     assertInvariant(
       Buffer.compare(content, decoded.content) === 0,
-      `a ${said.kind} has two encodings`,
+      `a ${payload.kind} has two encodings`,
     );
   }
   checkErasing(message);
 }
 
 /** Re-encodes a record; null for one without content of its own. */
-function contentOf(said: Payload, type: number): Uint8Array | null {
-  switch (said.kind) {
+function contentOf(payload: Payload, type: number): Uint8Array | null {
+  switch (payload.kind) {
     case 'text':
-      if (said.file !== undefined) return encodeFile({ ...said, file: said.file });
-      if (said.list !== undefined) return encodeList(said, said.list);
-      return type === TEXT ? Buffer.from(said.text) : encodeText(said);
+      if (payload.file !== undefined) return encodeFile({ ...payload, file: payload.file });
+      if (payload.list !== undefined) return encodeList(payload, payload.list);
+      return type === TEXT ? Buffer.from(payload.text) : encodeText(payload);
     case 'edit':
-      return encodeEdit(said);
+      return encodeEdit(payload);
     case 'reaction':
-      return encodeReaction(said);
+      return encodeReaction(payload);
     case 'link-preview':
-      return encodeLinkPreview(said);
+      return encodeLinkPreview(payload);
     case 'reduced-picture':
-      return encodeReducedPicture(said);
+      return encodeReducedPicture(payload);
     case 'pick':
-      return encodePick(said);
+      return encodePick(payload);
     case 'option':
-      return encodeOption(said);
+      return encodeOption(payload);
     case 'closing':
-      return encodeClosing(said);
+      return encodeClosing(payload);
     case 'filing':
-      return encodeFiling(said);
+      return encodeFiling(payload);
     case 'move':
-      return encodeMove(said);
+      return encodeMove(payload);
     case 'topic':
-      return encodeTopicAction(said);
+      return encodeTopicAction(payload);
     case 'mailbox':
-      return encodeRelayChoice(said);
+      return encodeRelayChoice(payload);
     case 'mailbox-key':
-      return encodeMailKeys(said.keys);
+      return encodeMailKeys(payload.keys);
     case 'learner':
-      return encodeLearner(said);
+      return encodeLearner(payload);
     case 'file-servers':
-      return encodeFileServerChoice(said);
+      return encodeFileServerChoice(payload);
     case 'blob-pointer':
-      return encodeBlobPointer(said);
+      return encodeBlobPointer(payload);
     case 'browsers':
-      return encodeBrowserPolicy(said);
+      return encodeBrowserPolicy(payload);
     case 'checkpoint':
-      return encodeCommitClaim(said);
+      return encodeCheckpointRecord(payload);
     case 'features':
-      return encodeFeatures(said.features);
+      return encodeFeatures(payload.features);
     case 'group-info':
-      return encodeInfoChange(said.change);
+      return encodeInfoChange(payload.change);
     case 'member-picture':
-      return encodePicture(said.picture);
+      return encodePicture(payload.picture);
     case 'hiding':
-      return encodeHiding(said);
+      return encodeHiding(payload);
     case 'deletion':
-      return type === DELETION ? deletionOf(said.message) : null;
+      return type === DELETION ? deletionOf(payload.message) : null;
     default:
       return null;
   }

@@ -87,7 +87,7 @@ const presences = (
     { kind: 'has-read', seq: 7 },
     { kind: 'clock', at: 1.7e12 },
     { kind: 'trace-subscribe', isSubscribed: true },
-    { kind: 'trace-events', at: 8, facts: '[{"kind":"nothing"}]' },
+    { kind: 'trace-events', at: 8, eventsJson: '[{"kind":"nothing"}]' },
   ] as const
 ).map((presence) => encodePresence(presence));
 

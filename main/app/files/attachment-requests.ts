@@ -1,7 +1,7 @@
 /** Handles the renderer's requests to save, open, drag and copy attachments. */
 import { canBeOpened, portableFileName } from '../../../shared/files/names.ts';
 import {
-  type Answers,
+  type Handlers,
   type Args,
   type SYSTEM_REQUESTS,
   REQUESTS,
@@ -26,7 +26,7 @@ interface AttachmentHandlerOptions {
 }
 
 type AttachmentHandlers = Pick<
-  Answers<typeof SYSTEM_REQUESTS>,
+  Handlers<typeof SYSTEM_REQUESTS>,
   'copyPicture' | 'dragFile' | 'isAnimated' | 'openFile' | 'saveFile'
 >;
 

@@ -19,13 +19,13 @@ beforeEach(() => {
   leaveForSleep(
     Object.assign(monitor, { getSystemIdleTime: () => idle }),
     {
-      rest: () => {
-        story.push('rest');
+      suspend: () => {
+        story.push('suspend');
         return new Promise((resolve) => {
           left = resolve;
         });
       },
-      wake: () => Promise.resolve(void story.push('wake')),
+      resume: () => Promise.resolve(void story.push('resume')),
     },
     () => {
       locks += 1;
@@ -44,22 +44,22 @@ async function settle(): Promise<void> {
 test('the delay lock is released after the leave, and taken again on wake', async () => {
   monitor.emit('suspend');
   await settle();
-  expect(story).toEqual(['rest']);
+  expect(story).toEqual(['suspend']);
   left();
   await settle();
-  expect(story.splice(0)).toEqual(['rest', 'release 1']);
+  expect(story.splice(0)).toEqual(['suspend', 'release 1']);
   monitor.emit('resume');
   story.length = 0;
   monitor.emit('suspend');
   left();
   await settle();
-  expect(story).toEqual(['rest', 'release 2']);
+  expect(story).toEqual(['suspend', 'release 2']);
 });
 
 test('a cancelled sleep does not release the lock for the next one', async () => {
   monitor.emit('suspend');
   monitor.emit('resume');
-  expect(story.splice(0)).toEqual(['rest', 'release 1', 'wake']);
+  expect(story.splice(0)).toEqual(['suspend', 'release 1', 'resume']);
   left();
   await settle();
   expect(story).not.toContain('release 2');
@@ -70,8 +70,8 @@ test('if the announced sleep never happens, user input resumes the peers', async
   left();
   idle = 60;
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(story).not.toContain('wake');
+  expect(story).not.toContain('resume');
   idle = 1;
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(story.filter((event) => event === 'wake')).toEqual(['wake']);
+  expect(story.filter((event) => event === 'resume')).toEqual(['resume']);
 });

@@ -25,34 +25,34 @@ const awakeCheckMs = 10_000;
  */
 export function leaveForSleep(
   monitor: PowerMonitor,
-  suspendable: Pick<SuspendablePeers, 'rest' | 'wake'>,
+  suspendable: Pick<SuspendablePeers, 'suspend' | 'resume'>,
   delaySleep: () => ReleaseSleepLock,
   log: Logger,
 ): () => void {
   let release = delaySleep();
   let awakeCheck: NodeJS.Timeout | undefined;
 
-  const wake = (): void => {
+  const resume = (): void => {
     log.info('computer-wakes');
     clearInterval(awakeCheck);
     // The previous lock is still held if no sleep happened, and would delay the next one needlessly.
     release();
     release = delaySleep();
-    void suspendable.wake();
+    void suspendable.resume();
   };
 
-  const rest = (): void => {
+  const suspend = (): void => {
     log.info('computer-sleeps');
     clearInterval(awakeCheck);
     // Windows announces some sleeps that never happen, and then sends no `resume`.
     awakeCheck = setInterval(() => {
-      if (monitor.getSystemIdleTime() * 1_000 < awakeCheckMs) wake();
+      if (monitor.getSystemIdleTime() * 1_000 < awakeCheckMs) resume();
     }, awakeCheckMs);
     const held = release;
-    void suspendable.rest().then(held);
+    void suspendable.suspend().then(held);
   };
 
-  monitor.on('suspend', rest);
-  monitor.on('resume', wake);
-  return rest;
+  monitor.on('suspend', suspend);
+  monitor.on('resume', resume);
+  return suspend;
 }

@@ -29,7 +29,7 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
     ? spellCheckLanguages([...app.getPreferredSystemLanguages(), language])
     : [];
   const known = languages.filter((one) =>
-    dictionaryFileNames(one).every((name) => isInPlace(one, name, log)),
+    dictionaryFileNames(one).every((name) => ensureDictionary(one, name, log)),
   );
   const { defaultSession } = session;
   // Chromium looks for a dictionary only when its language is added, and starts with the system language. So the list
@@ -39,7 +39,7 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
 }
 
 /** Copies a dictionary to where Chromium looks for it, unless it is there. False if that fails. */
-function isInPlace(written: SpellCheckLanguage, name: string, log: Logger): boolean {
+function ensureDictionary(written: SpellCheckLanguage, name: string, log: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);
   if (existsSync(file)) return true;

@@ -21,7 +21,7 @@ import { CHECKED_AT_OPENING } from '../../peer/storage/integrity-check.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { drive, facts, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
+import { drive, metadata, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
 import { backUp } from './backup.ts';
 import { exportAs } from './export.ts';
 import { serveControlSocket, pinRunningDatabase } from '../control-socket.ts';
@@ -52,7 +52,7 @@ async function running(folder: string, count: number) {
   });
   const { store } = driver;
   closers.push(() => store.close());
-  await store.saveMetadata(facts);
+  await store.saveMetadata(metadata);
   await store.saveGroup(group, log[0] ?? null);
   driver.write(
     { kind: 'promise', epoch: { number: 9, leader: 9 } },
@@ -78,7 +78,7 @@ function contentOf(folder: string) {
   const { lastSeq } = opened.value;
   const loaded = opened.value.load(wideTail);
   opened.value.close();
-  return { lastSeq, facts: loaded.ok ? loaded.value.metadata : null };
+  return { lastSeq, metadata: loaded.ok ? loaded.value.metadata : null };
 }
 
 function filesIn(folder: string): readonly string[] {
@@ -94,7 +94,7 @@ function put(path: string): void {
   writeFileSync(join(data, path), path);
 }
 
-const marked = { ...facts, stale: 'backup' };
+const marked = { ...metadata, stale: 'backup' };
 
 test('a backup of a peer that keeps writing has its key, its files and all earlier writes', async () => {
   const { append, store } = await running(data, 50);
@@ -105,10 +105,10 @@ test('a backup of a peer that keeps writing has its key, its files and all earli
   while ((await append()) < 60);
   expect(await backup).toMatchObject({ code: 0 });
   expect(filesIn(copy)).toEqual(['files.noindex/ab', 'files.noindex/ab.list', DATABASE_FILE]);
-  expect(contentOf(copy).facts).toEqual(marked);
+  expect(contentOf(copy).metadata).toEqual(marked);
   expect(contentOf(copy).lastSeq).toBeGreaterThanOrEqual(50);
   await store.close();
-  expect(contentOf(data)).toEqual({ lastSeq: 60, facts });
+  expect(contentOf(data)).toEqual({ lastSeq: 60, metadata });
 });
 
 test('a pinned database file does not change under writes, and two pins are serialised', async () => {
@@ -120,13 +120,13 @@ test('a pinned database file does not change under writes, and two pins are seri
   const next = pinRunningDatabase(data);
   await append();
   // Without the pin, this write would be checkpointed at once.
-  await store.saveMetadata({ ...facts, name: 'Another name' });
+  await store.saveMetadata({ ...metadata, name: 'Another name' });
   expect(bytes().equals(pinned)).toBe(true);
   expect(await pin?.release()).toBe(true);
   const second = await next;
   expect(bytes().includes('Another name')).toBe(true);
   expect(await second?.release()).toBe(true);
-  await store.saveMetadata({ ...facts, name: 'A third name' });
+  await store.saveMetadata({ ...metadata, name: 'A third name' });
   expect(bytes().includes('A third name')).toBe(true);
 });
 
@@ -156,8 +156,8 @@ test('a backup of the app has its group list and every group, open or not', asyn
     [...kept, ...groups.map((each) => `${each}/${DATABASE_FILE}`)].sort(),
   );
   expect(groups.map((each) => contentOf(join(copy, each)))).toEqual([
-    { lastSeq: 9, facts: marked },
-    { lastSeq: 7, facts: marked },
+    { lastSeq: 9, metadata: marked },
+    { lastSeq: 7, metadata: marked },
   ]);
 });
 
@@ -217,7 +217,7 @@ test('a folder without its journal causes a warning, and its backup is stale too
   rmSync(join(data, JOURNAL_FILE));
   const warning = expect.stringContaining(`without its file ${JOURNAL_FILE}`);
   expect(await backUp([copy, '--data', data])).toEqual({ code: 0, words: warning });
-  expect(contentOf(data).facts?.stale).toBe('no-journal');
+  expect(contentOf(data).metadata?.stale).toBe('no-journal');
   expect(await exportAs([join(root, 'chat.txt'), '--data', data])).toEqual({
     code: 0,
     words: warning,

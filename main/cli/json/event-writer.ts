@@ -168,7 +168,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });
     case 'progress':
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
-    case 'gone-on':
+    case 'fork-offered':
       return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.isHere });
     case 'error': {
       const { code, message } = event.error;
@@ -180,8 +180,8 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
 }
 
 function provisionalLine(pending: PendingMessage): string {
-  const { author: person, device: author = person, id: message, isDetached, n, said } = pending;
-  const { text = null, ...others } = payloadFields(said);
+  const { author: person, device: author = person, id: message, isDetached, n, payload } = pending;
+  const { text = null, ...others } = payloadFields(payload);
   return safeJson({
     event: 'provisional',
     message,

@@ -77,7 +77,7 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
     };
   const messages = {
     editMessage: say('edit'),
-    send: say('send'),
+    enqueueText: say('send'),
     react: say('react'),
     deleteMessage: say('delete'),
   };

@@ -69,7 +69,7 @@ export class EntryFormatter {
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
     const isVoid = needsAdmin(entry.body) && !peer.decisionsFrom(seq).byAdmins.has(seq);
-    return this.messageLine({ author, said: isVoid ? { kind: 'void' } : payload });
+    return this.messageLine({ author, payload: isVoid ? { kind: 'void' } : payload });
   }
 
   #noteNumber(message: MessageId, seq: Seq): void {
@@ -84,11 +84,11 @@ export class EntryFormatter {
   }
 
   /** A member who changes name is identified by peer id, because the new name may already be on display. */
-  messageLine({ author, said }: Pick<PendingMessage, 'author' | 'said'>): string {
+  messageLine({ author, payload }: Pick<PendingMessage, 'author' | 'payload'>): string {
     const id = this.#names.idOf(author);
-    return said.kind === 'member-name' && id !== undefined
-      ? `-- peer ${id} is called ${printable(said.name)}`
-      : `${this.#names.ofKey(author)}${this.#payloadText(said)}`;
+    return payload.kind === 'member-name' && id !== undefined
+      ? `-- peer ${id} is called ${printable(payload.name)}`
+      : `${this.#names.ofKey(author)}${this.#payloadText(payload)}`;
   }
 
   /** The text that follows the author's name. */

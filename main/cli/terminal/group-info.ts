@@ -67,8 +67,9 @@ async function lastEditOf({ history }: Peer, message: MessageId): Promise<string
         ({ text } = payload);
     }
   }
-  for (const { author: by, said } of history.pending())
-    if (said.kind === 'edit' && said.message === message && by === author) ({ text } = said);
+  for (const { author: by, payload } of history.pending())
+    if (payload.kind === 'edit' && payload.message === message && by === author)
+      ({ text } = payload);
   return text;
 }
 

@@ -103,7 +103,7 @@ export class SlashCommands {
     const peer = this.#session.peer();
     if (peer === null || line.trim() === '') return;
     if (!line.startsWith('/')) {
-      peer.messages.send(line, undefined, { topic: this.#lists.topic });
+      peer.messages.enqueueText(line, undefined, { topic: this.#lists.topic });
       return;
     }
     const [name = ''] = line.split(/\s+/, 1);
@@ -142,7 +142,7 @@ export class SlashCommands {
           : 'whoever comes along leaves the others behind. To do that all the same';
       return usageError(`a quorum is up: ${why}: ${name} anyway`);
     }
-    const isForked = this.#session.fork(name === '/go-on' ? 'alone' : 'along');
+    const isForked = this.#session.fork(name === '/go-on' ? 'create' : 'follow');
     return isForked ? [] : usageError('no group has gone on without you');
   }
 

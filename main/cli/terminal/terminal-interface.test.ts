@@ -108,7 +108,7 @@ beforeEach(() => {
     status: () => status,
     decisionsFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
     messages: {
-      send: (text: string) => sent.push(text),
+      enqueueText: (text: string) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
       hideMessage: ({ isHidden, message }: Hiding) => act(`hide ${message} ${isHidden}`),
       nameSelf: ({ name }: { readonly name: string }) => act(`name ${name}`),
@@ -140,8 +140,8 @@ afterEach(() => {
 });
 
 function waiting(n: number): PendingMessage {
-  const said = { kind: 'text', text: `text ${n}` } as const;
-  return { id: idOf(n), author: keyOf(2), said, sentAt: 0, n: null };
+  const payload = { kind: 'text', text: `text ${n}` } as const;
+  return { id: idOf(n), author: keyOf(2), payload, sentAt: 0, n: null };
 }
 
 function final(n: number, text = `text ${n}`): Entry[] {
@@ -193,7 +193,7 @@ describe('a message', () => {
     ['a\u2028b\u2029c', 'a\ufffdb\ufffdc'],
     ['日本 👍 ä', '日本 👍 ä'],
   ])('of %j is sanitised, pending or final', (text, shown) => {
-    const message = { ...waiting(1), said: { kind: 'text', text } as const };
+    const message = { ...waiting(1), payload: { kind: 'text', text } as const };
     terminal.show({ kind: 'accepted', message, ref: null });
     vi.advanceTimersByTime(250);
     terminal.showFinal(final(1, text));

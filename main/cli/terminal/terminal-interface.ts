@@ -37,7 +37,7 @@ export class TerminalInterface implements HeadlessInterface {
         if (event.commit > 0) this.#transcript.printHistory(HISTORY_SHOWN);
         return;
       case 'accepted':
-        if (event.message.said.kind === 'text') this.#mailbox.onOwnText(event.message.id);
+        if (event.message.payload.kind === 'text') this.#mailbox.onOwnText(event.message.id);
         this.#transcript.printPendingLater(event.message);
         return;
       case 'mail-deliveries':
@@ -55,7 +55,7 @@ export class TerminalInterface implements HeadlessInterface {
       case 'progress':
         this.#print(`-- catching up: ${event.at} of ${event.target}`);
         return;
-      case 'gone-on': {
+      case 'fork-offered': {
         const by = this.#names.find(event.by);
         const news =
           by === undefined ? 'the group has gone on' : `${by} has gone on with the group`;

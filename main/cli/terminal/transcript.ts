@@ -54,7 +54,7 @@ export class TerminalTranscript {
 
   printPendingLater(message: PendingMessage): void {
     const { id } = message;
-    if (this.#pending.has(id) || message.said.kind === 'filing') return;
+    if (this.#pending.has(id) || message.payload.kind === 'filing') return;
     const timer = setTimeout(() => {
       this.#pending.set(id, null);
       this.#print(`#… ${this.#formatter.messageLine(message)} (not final yet)`);

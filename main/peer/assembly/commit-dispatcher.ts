@@ -30,7 +30,7 @@ export interface CommitDispatcherDeps {
   readonly detached: DetachedMessages;
   readonly directory: InfoDirectory;
   readonly deviceDeletions: DeviceDeletions;
-  readonly files: Pick<FileSharing, 'note'>;
+  readonly files: Pick<FileSharing, 'apply'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
   readonly history: History;
@@ -115,7 +115,7 @@ export class CommitDispatcher {
       return;
     }
     if (hasInfoChanged) status.invalidate();
-    files.note(message);
+    files.apply(message);
     deviceDeletions.apply(message);
     notes.apply(message, entry?.seq ?? null);
   }

@@ -147,7 +147,7 @@ test('what the store has made durable is accepted, also when it fails right afte
       if (event.kind === 'closed') resolve();
       if (event.kind === 'status' && event.status.established && !sent) {
         sent = true;
-        peer?.messages.send('the last words', 7);
+        peer?.messages.enqueueText('the last words', 7);
       }
     };
     void openPeer(options, onEvent).then((opened) => {
@@ -167,10 +167,10 @@ test.each(['its identity', 'its place', 'its group'])(
     const port = (await canListen(0)) ?? 0;
     let saves = 0;
     const change: Disk['change'] = (store, handlers) => ({
-      saveMetadata: async (facts) => {
+      saveMetadata: async (metadata) => {
         saves += 1;
         if (what === (saves === 1 ? 'its identity' : 'its place')) handlers.failed(full);
-        else await store.saveMetadata(facts);
+        else await store.saveMetadata(metadata);
       },
       saveGroup: async (group, first) => {
         if (what === 'its group') handlers.failed(full);

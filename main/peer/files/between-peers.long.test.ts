@@ -95,7 +95,7 @@ function record(author: number, digest: string, size: number): Message {
   const body = encodeRecord({ type: FILE, salt: new Uint8Array(16), content }, proof);
   const message = { ...messageOf(log.length + 1, author), sentAt: Date.now(), body };
   log.push(message);
-  for (const files of online.values()) files.note(message);
+  for (const files of online.values()) files.apply(message);
   return message;
 }
 
@@ -140,7 +140,7 @@ describe('the quota', () => {
     await start(1);
     for (let n = 0; n < count; n++) await send(1, size);
     const ben = await start(2, [], new DiskQuota(() => limit));
-    for (const message of log) ben.note(message);
+    for (const message of log) ben.apply(message);
     await vi.waitFor(() => expect(log.some(({ id }) => isWhole(ben, id))).toBe(true), patient);
     const isComing = ({ id }: Message): boolean => ben.stateOf(id)?.isWanted === true;
     await vi.waitFor(() => expect(log.filter(isComing)).toHaveLength(0), patient);
@@ -329,7 +329,7 @@ test('a small file overtakes a large download in progress', async () => {
   await start(1);
   const [film, voice] = [await send(1, 24 * FILE_CHUNK_BYTES), await send(1, 200_000)];
   const ben = await start(2, []);
-  ben.note(log[0] as Message);
+  ben.apply(log[0] as Message);
   const filmParts = (): number =>
     frames.filter(
       ({ frame }) =>
@@ -337,7 +337,7 @@ test('a small file overtakes a large download in progress', async () => {
     ).length;
   let partsBefore = 0;
   isLost = (_from, frame) => {
-    if (frame.kind === 'part' && frame.piece !== MANIFEST_INDEX) ben.note(log[1] as Message);
+    if (frame.kind === 'part' && frame.piece !== MANIFEST_INDEX) ben.apply(log[1] as Message);
     if (frame.kind === 'part' && frame.digest === voice.digest) partsBefore = filmParts();
     return false;
   };

@@ -102,8 +102,8 @@ test.each([
 ])('a file is deleted if %s', async (_, author, isSigned, isGone) => {
   const files = filesIn({ isSigned });
   await files.load([]);
-  files.note(sends(1, 1, film));
-  files.note(says(2, author, DELETION, deletionOf(idOf(1))));
+  files.apply(sends(1, 1, film));
+  files.apply(says(2, author, DELETION, deletionOf(idOf(1))));
   expect(files.stateOf(idOf(1)) === null).toBe(isGone);
   await files.close();
 });
@@ -115,9 +115,9 @@ test.each([
   const files = filesIn({});
   await files.load([]);
   const photo = await photoIn(files);
-  files.note(sends(1, 1, photo));
-  files.note(sends(2, 2, { ...photo, size }));
-  files.note(says(3, 1, DELETION, deletionOf(idOf(1))));
+  files.apply(sends(1, 1, photo));
+  files.apply(sends(2, 2, { ...photo, size }));
+  files.apply(says(3, 1, DELETION, deletionOf(idOf(1))));
   expect(files.stateOf(idOf(2))?.here).toBe(here);
   await files.close();
 });
@@ -128,10 +128,10 @@ test('files that no peer has reserve no quota', async () => {
   await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
   const photo = await photoIn(files);
-  files.note(sends(1, 1, photo));
-  files.note(sends(2, 2, photo));
+  files.apply(sends(1, 1, photo));
+  files.apply(sends(2, 2, photo));
   for (let n = 3; n < 100; n++)
-    files.note(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
+    files.apply(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
   await room.evictToLimit();
   expect(files.bytes).toBe(footprintOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
@@ -142,7 +142,7 @@ test('a file that the quota refuses is reported as held back', async () => {
   const events: PeerEvent[] = [];
   const files = filesIn({ room: new DiskQuota(() => 5_000_000), emit: (one) => events.push(one) });
   await files.load([]);
-  files.note(sends(1, 1, { ...film, size: 9_000_000 }));
+  files.apply(sends(1, 1, { ...film, size: 9_000_000 }));
   await expect.poll(() => events).toMatchObject([{ digest: film.digest, isHeldBack: true }]);
   await files.close();
 });
@@ -163,9 +163,9 @@ test('FIND is sent at once for a new file, however many are missing', async () =
   files.linkUp(linked(1));
   const old = Date.now() - 86_400_000;
   for (let n = 3; n < 504; n++) {
-    files.note({ ...sends(n, 1, { ...film, digest: digestOf(n), size: 9 }), sentAt: old });
+    files.apply({ ...sends(n, 1, { ...film, digest: digestOf(n), size: 9 }), sentAt: old });
   }
-  files.note(sends(1, 1, { ...film, digest: digestOf(1), size: 9 }));
+  files.apply(sends(1, 1, { ...film, digest: digestOf(1), size: 9 }));
   // Sooner than its turn in the round-robin.
   await vi.waitFor(() => expect(found).toContain(digestOf(1)), { timeout: 9_000 });
   await files.close();
@@ -180,7 +180,7 @@ test.each([
   await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
   const photo = await photoIn(files);
-  for (const author of authors) files.note(sends(author, author, photo));
+  for (const author of authors) files.apply(sends(author, author, photo));
   const offered = (await files.files()).map(({ digest }) => digest);
   const isKept = offered.includes(photo.digest) && (await files.isKept(photo.digest));
   expect(isKept).toBe(mayGo);
@@ -194,7 +194,7 @@ test('an audio file is unplayed until this user plays it, also after a restart',
   const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];
   const files = filesIn({});
   await files.load([]);
-  for (const message of said) files.note(message);
+  for (const message of said) files.apply(message);
   expect([isHeard(files, 1), isHeard(files, 2)]).toEqual([false, true]);
   files.markPlayed(idOf(1));
   expect(isHeard(files, 1)).toBe(true);
@@ -203,7 +203,7 @@ test('an audio file is unplayed until this user plays it, also after a restart',
   const later = filesIn({});
   await later.load([said]);
   expect(isHeard(later, 1)).toBe(true);
-  later.note(says(3, 1, DELETION, deletionOf(idOf(1))));
+  later.apply(says(3, 1, DELETION, deletionOf(idOf(1))));
   await later.close();
   expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
 });

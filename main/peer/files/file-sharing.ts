@@ -33,7 +33,7 @@ import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
 import type { FileMailer, LocalFiles } from './mail-port.ts';
 import { MarkerFiles } from './marker-files.ts';
-import { DeliveryPoller } from './receipts.ts';
+import { DeliveryPoller } from './delivery-poller.ts';
 
 /** The suffix keeps the system's search indexer out. */
 export const BLOB_FOLDER = 'files.noindex';
@@ -241,7 +241,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Handles a new message, pending or final. */
-  note(message: Message): void {
+  apply(message: Message): void {
     if (message.body[0] !== FILE && deletedBy(message.body) === null) return;
     this.#afterLoad(({ downloads, exchange, holders, preferences }) => {
       const record = this.#applyRecord(message);

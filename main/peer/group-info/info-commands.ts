@@ -15,7 +15,7 @@ import {
   encodeInfoChange,
   encodePicture,
 } from '../../../shared/group-info/records.ts';
-import type { GroupInfoAnswers } from '../../../shared/ipc/requests.ts';
+import type { GroupInfoHandlers } from '../../../shared/ipc/requests.ts';
 import {
   type MessageId,
   type PeerError,
@@ -61,7 +61,7 @@ const FIRST_RELEASE: Rejection = {
 };
 export const BAD_PICTURE = `a picture is a JPEG, PNG or WebP file of at most ${PICTURE_BYTES_MAX / 1024} KiB and ${PICTURE_PIXELS_MAX} × ${PICTURE_PIXELS_MAX} pixels`;
 
-export class InfoCommands implements GroupInfoAnswers {
+export class InfoCommands implements GroupInfoHandlers {
   readonly #deps: InfoCommandsDeps;
   /** Commands run one at a time: each checks the state that the one before has left, and may free its file. */
   #turn: Promise<unknown> = Promise.resolve();

@@ -54,8 +54,8 @@ test('a message stays pending until it is final, even if the leader reuses its i
   );
   let final = 1;
   const conversation = open(log, () => final);
-  const said = { kind: 'text', text: 'Who comes?' } as const;
-  const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, n: null, said };
+  const payload = { kind: 'text', text: 'Who comes?' } as const;
+  const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, n: null, payload };
   await conversation.begin([waiting]);
   for (const [seq, left] of [
     [2, 1],
@@ -98,9 +98,9 @@ test('messages that were read while pending stay read when a lost log gets them 
   const readPending = { [keyOf(2)]: idOf(7) };
   const conversation = open([], () => 0, { commit: 0, readPending, joinedAt: () => 0 });
   await conversation.begin([]);
-  const said = { kind: 'text', text: 'Who comes?' } as const;
+  const payload = { kind: 'text', text: 'Who comes?' } as const;
   const shown = [7, 8].map((n) =>
-    conversation.addPending({ id: idOf(n), author: keyOf(2), sentAt: n, n: null, said }),
+    conversation.addPending({ id: idOf(n), author: keyOf(2), sentAt: n, n: null, payload }),
   );
   expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
   expect(conversation.unread?.pending).toEqual([idOf(8)]);

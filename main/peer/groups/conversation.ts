@@ -249,16 +249,16 @@ export class Conversation {
 
   /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
   #erase(pending: readonly PendingMessage[]): void {
-    const deletions = pending.flatMap(({ author, said }) =>
-      said.kind === 'deletion' ? [{ ...said, author }] : [],
+    const deletions = pending.flatMap(({ author, payload }) =>
+      payload.kind === 'deletion' ? [{ ...payload, author }] : [],
     );
     if (deletions.length > 0) this.#view.erase(deletions);
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
   #arrived(message: PendingMessage): PendingMessage {
-    const { said } = message;
-    const topic = topicOf(this.#filings, message, said.kind === 'filing' ? said.topic : null);
+    const { payload } = message;
+    const topic = topicOf(this.#filings, message, payload.kind === 'filing' ? payload.topic : null);
     const corrected = {
       ...this.#withCorrectedTime(message),
       ...(topic !== undefined && { topic }),

@@ -53,7 +53,7 @@ export class EventTranslator {
   }
 
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
-    const answer = this.#group.readMarkSync.lastAnswerIn(entries);
+    const answer = this.#group.readMarkSync.lastSentElsewhereIn(entries);
     if (answer !== undefined) {
       this.#group.readState.noteSentElsewhere(answer);
       this.#group.readMarkSync.onSentElsewhere();
@@ -96,9 +96,10 @@ export class EventTranslator {
       this.#group.readMarkSync.onSentElsewhere();
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-provisional';
     this.#options.emit({ kind, payload: message });
-    if (event.kind === 'accepted' && message.said.kind === 'text') this.#group.marks.onSent();
+    if (event.kind === 'accepted' && message.payload.kind === 'text') this.#group.marks.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = message.said.kind === 'text' && message.sentAt > (this.#stored?.activeAt ?? 0);
+    const isNewest =
+      message.payload.kind === 'text' && message.sentAt > (this.#stored?.activeAt ?? 0);
     this.onActivity(isNewest ? message : null);
   }
 

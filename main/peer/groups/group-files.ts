@@ -3,7 +3,7 @@
  * bytes of complete files. It never supplies a path.
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
-import type { Answer, GroupArgs, FileAnswers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs, FileHandlers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -14,7 +14,7 @@ import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
 import { localised, notReady } from './error-text.ts';
 import type { PeerHandle } from './peer-handle.ts';
 
-export class GroupFiles implements FileAnswers {
+export class GroupFiles implements FileHandlers {
   readonly #peer: PeerHandle;
   /** One import at a time: a reloaded renderer does not know about an earlier one. */
   #import: FileImport | null = null;
@@ -56,14 +56,14 @@ export class GroupFiles implements FileAnswers {
     reduced,
     text,
     topic,
-    ...facts
+    ...attachment
   }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return refusingOnError(async () => {
       const fileImport = this.#import;
       this.#import = null;
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
-      const file = { ...facts, size, digest: await fileImport.end() };
+      const file = { ...attachment, size, digest: await fileImport.end() };
       const { messages } = await this.#peer.whenRunning();
       return localised(
         await messages.sendFile(file, { text, re: re ?? undefined, reduced, topic }),
@@ -112,7 +112,11 @@ export class GroupFiles implements FileAnswers {
   }
 
   /** Copies a file from another group into this one, and sends it. */
-  forward(facts: Attachment, file: CompleteFile, text: string): Promise<Answer<'forwardFile'>> {
+  forward(
+    attachment: Attachment,
+    file: CompleteFile,
+    text: string,
+  ): Promise<Answer<'forwardFile'>> {
     return refusingOnError(async () => {
       const { files, messages } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
@@ -124,7 +128,7 @@ export class GroupFiles implements FileAnswers {
         await fileImport.drop();
         throw error;
       }
-      const copied = { ...facts, digest: await fileImport.end() };
+      const copied = { ...attachment, digest: await fileImport.end() };
       return localised(await messages.sendFile(copied, { text, withoutMentions: true }));
     });
   }

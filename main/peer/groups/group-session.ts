@@ -13,7 +13,7 @@ import type {
   InviteReach,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { GroupAnswers, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { GroupHandlers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { isLive, type PeerKey, type PeerStatus, requiresRejoin } from '../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
@@ -70,7 +70,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class GroupSession implements GroupAnswers {
+export class GroupSession implements GroupHandlers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;
@@ -115,7 +115,7 @@ export class GroupSession implements GroupAnswers {
     this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
       readTo: () => this.#stored()?.readTo ?? 0,
-      show: (presence) => this.#openPeer()?.sendPresence(presence),
+      show: (presence) => this.#peerIfOpen()?.sendPresence(presence),
       changed: () => this.#emitPresence(),
       known: this.#stored()?.people ?? {},
       remember: (people) => options.store.updateGroupLater(ref, { people }),
@@ -162,7 +162,7 @@ export class GroupSession implements GroupAnswers {
 
   /** Whether another member is connected and not suspected. */
   get hasConnectedPeer(): boolean {
-    const peers = this.#openPeer()?.status().peers ?? [];
+    const peers = this.#peerIfOpen()?.status().peers ?? [];
     return peers.some(isLive);
   }
 
@@ -177,13 +177,13 @@ export class GroupSession implements GroupAnswers {
 
   /** Whether the mailbox can deliver the user's messages to some other member. */
   get sendsMail(): boolean {
-    const status = this.#openPeer()?.status();
+    const status = this.#peerIfOpen()?.status();
     return status !== undefined && hasMailRecipients(status);
   }
 
   /** How many of the user's messages no other peer has yet. With a mailbox: how many are not posted yet. */
   get unreplicatedMessages(): number {
-    const status = this.#openPeer()?.status();
+    const status = this.#peerIfOpen()?.status();
     const conversation = this.conversation;
     if (status === undefined || conversation === null) return 0;
     if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
@@ -194,7 +194,7 @@ export class GroupSession implements GroupAnswers {
 
   /** How many of the user's new files no other member has downloaded yet. */
   get unreplicatedFiles(): number {
-    const peer = this.#openPeer();
+    const peer = this.#peerIfOpen();
     return peer !== null && hasRecipients(peer.status()) ? peer.last.files.undelivered : 0;
   }
 
@@ -236,7 +236,7 @@ export class GroupSession implements GroupAnswers {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.conversation : null;
-    const deliveries = this.#openPeer()?.last.mailbox.deliveries() ?? [];
+    const deliveries = this.#peerIfOpen()?.last.mailbox.deliveries() ?? [];
     const { saved } = this.marks;
     return {
       phase: this.phase,
@@ -245,7 +245,7 @@ export class GroupSession implements GroupAnswers {
       pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
-      compared: this.#stored()?.compared ?? [],
+      verifiedKeys: this.#stored()?.compared ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread ?? null,
     };
@@ -332,7 +332,7 @@ export class GroupSession implements GroupAnswers {
     return this.opener.attempt?.conversation ?? null;
   }
 
-  #openPeer(): PeerHandle | null {
+  #peerIfOpen(): PeerHandle | null {
     return this.phase.kind === 'open' ? this.peer : null;
   }
 
@@ -347,7 +347,7 @@ export class GroupSession implements GroupAnswers {
       lastStatus: () => this.#status,
       pollStatus: () => this.peer?.status(),
       readTo: () => this.#stored()?.readTo ?? 0,
-      send: (seq, to) => this.#openPeer()?.sendPresence({ kind: 'has-read', seq }, to),
+      send: (seq, to) => this.#peerIfOpen()?.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
         if (unread === 0) notifier.onRead(this.ref, 'elsewhere');
@@ -445,7 +445,7 @@ export class GroupSession implements GroupAnswers {
 
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
-    const reported = this.#openPeer()?.status();
+    const reported = this.#peerIfOpen()?.status();
     const status = reported && this.withKnownDeparture(reported);
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
   }

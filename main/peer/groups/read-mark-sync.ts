@@ -91,19 +91,19 @@ export class ReadMarkSync {
   }
 
   /** Whether the user has written this pending text on another device. */
-  isSentElsewhere({ author, device = author, said }: PendingMessage): boolean {
+  isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
     const status = this.#options.lastStatus();
     const isOwn = status !== null && author === selfOf(status);
     return (
       isOwn &&
-      said.kind === 'text' &&
+      payload.kind === 'text' &&
       device !== status?.key &&
       this.#answeringDevices().has(device)
     );
   }
 
   /** The newest text that the user has written on another device. */
-  lastAnswerIn(entries: readonly Entry[]): Entry | undefined {
+  lastSentElsewhereIn(entries: readonly Entry[]): Entry | undefined {
     const devices = this.#answeringDevices();
     return entries.findLast(
       (one) =>

@@ -3,7 +3,7 @@
  * settings store, and the conversation counts unread messages from it.
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs, ReadStateAnswers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, ReadStateHandlers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Conversation } from './conversation.ts';
 import type { GroupSettings } from './settings-schema.ts';
@@ -36,7 +36,7 @@ function highest<Mark extends Seq | MessageId>(
   return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
 }
 
-export class ReadState implements ReadStateAnswers {
+export class ReadState implements ReadStateHandlers {
   readonly #ref: GroupRef;
   readonly #options: ReadStateOptions;
 

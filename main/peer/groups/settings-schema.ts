@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
-  announced,
-  friends,
+  notificationLevel,
+  inviteReach,
   group,
   message,
   settings,
@@ -70,7 +70,7 @@ export const groupSchema = v.object({
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),
   /** Which messages cause a notification; null follows the global setting. */
-  announced: v.nullable(announced),
+  announced: v.nullable(notificationLevel),
   /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
   mutedUntil: v.optional(number),
   /** When the user pinned it to the top of the group list, milliseconds since 1970. */
@@ -78,7 +78,7 @@ export const groupSchema = v.object({
   isArchived: v.optional(v.boolean()),
   isMarkedUnread: v.optional(v.boolean()),
   /** Whether invites must work beyond the local network; unset until the user has chosen. */
-  friends: v.optional(friends),
+  friends: v.optional(inviteReach),
   /** When this app first opened it, milliseconds since 1970. */
   joinedAt: number,
   /** The last known state of the other members, shown while they are offline. */

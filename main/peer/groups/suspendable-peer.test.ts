@@ -172,10 +172,10 @@ const status: PeerStatus = {
 };
 
 test('leaves before sleep and reopens after it, without events to the group', async () => {
-  await suspendable.rest();
+  await suspendable.suspend();
   expect(story).toEqual(['1 has left']);
   expect(peer.status()).toMatchObject({ leader: null, peers: [{ id: 9, connected: false }] });
-  await suspendable.wake();
+  await suspendable.resume();
   expect(story).toEqual(['1 has left', '2 opens']);
   expect(peer.status()).toEqual(status);
   // The stored port, or a free one.
@@ -187,13 +187,13 @@ test('leaves before sleep and reopens after it, without events to the group', as
 test('messages written while suspended are sent in order after the resume', async () => {
   const left = gate();
   leaving = left.passed;
-  const resting = suspendable.rest();
+  const resting = suspendable.suspend();
   await turn();
   const sent = [say('a')];
   left.open();
   await resting;
   sent.push(say('b'));
-  await suspendable.wake();
+  await suspendable.resume();
   expect(await Promise.all(sent)).toEqual([ok('a'), ok('b')]);
   expect(story).toEqual(['1 has left', '2 opens', '2 sends a', '2 sends b']);
 });
@@ -201,16 +201,16 @@ test('messages written while suspended are sent in order after the resume', asyn
 test('after sleep and wake events during a leave, the last one determines the state', async () => {
   const left = gate();
   leaving = left.passed;
-  void suspendable.rest();
+  void suspendable.suspend();
   await turn();
-  void suspendable.wake();
-  const resting = suspendable.rest();
+  void suspendable.resume();
+  const resting = suspendable.suspend();
   left.open();
   await resting;
   expect(story).toEqual(['1 has left']);
-  void suspendable.wake();
-  void suspendable.rest();
-  await suspendable.wake();
+  void suspendable.resume();
+  void suspendable.suspend();
+  await suspendable.resume();
   expect(story).toEqual(['1 has left', '2 opens']);
 });
 
@@ -220,22 +220,22 @@ test('a peer that was opened with a fork does not fork again after a sleep', asy
     forks.push(given.fork);
     return openPeerHandle(given, tell);
   });
-  await peers.openPeerHandle({ ...options, fork: { kind: 'alone' } }, () => undefined);
-  await peers.rest();
-  await peers.wake();
-  expect(forks).toEqual([{ kind: 'alone' }, undefined]);
+  await peers.openPeerHandle({ ...options, fork: { kind: 'create' } }, () => undefined);
+  await peers.suspend();
+  await peers.resume();
+  expect(forks).toEqual([{ kind: 'create' }, undefined]);
 });
 
 test('a wake without a sleep before it changes nothing', async () => {
-  await suspendable.wake();
+  await suspendable.resume();
   expect(story).toEqual([]);
 });
 
 test('retries until the network is up, and warns if that takes long', async () => {
   vi.useFakeTimers();
-  await suspendable.rest();
+  await suspendable.suspend();
   refusals = Array.from({ length: 12 }, () => 'BAD_OPTION');
-  const waking = suspendable.wake();
+  const waking = suspendable.resume();
   await vi.advanceTimersByTimeAsync(8_999);
   expect(story).toEqual(['1 has left']);
   await vi.advanceTimersByTimeAsync(3_001);
@@ -244,9 +244,9 @@ test('retries until the network is up, and warns if that takes long', async () =
 });
 
 test('a folder that can no longer be opened ends the group without retries', async () => {
-  await suspendable.rest();
+  await suspendable.suspend();
   refusals = ['CORRUPT'];
-  await suspendable.wake();
+  await suspendable.resume();
   expect(story).toEqual(['1 has left', 'heard error']);
   const sending = say('a');
   await peer.close();
@@ -259,21 +259,21 @@ test('all groups are left before the sleep, and each is back after it', async ()
     () => undefined,
   );
   story.length = 0;
-  await suspendable.rest();
+  await suspendable.suspend();
   expect(story.toSorted()).toEqual(['1 has left', '2 has left']);
-  await suspendable.wake();
+  await suspendable.resume();
   expect(story.slice(2).toSorted()).toEqual(['3 opens', '4 opens']);
   if (other.ok) await other.value.leave();
   story.length = 0;
-  await suspendable.rest();
+  await suspendable.suspend();
   expect(story).toHaveLength(1);
 });
 
 test('quitting during a resume also closes the new peer', async () => {
-  await suspendable.rest();
+  await suspendable.suspend();
   const opened = gate();
   opening = opened.passed;
-  void suspendable.wake();
+  void suspendable.resume();
   await turn();
   const closing = peer.leave();
   opened.open();
@@ -284,15 +284,15 @@ test('quitting during a resume also closes the new peer', async () => {
 test('quitting during a suspend does not reopen the peer', async () => {
   const left = gate();
   leaving = left.passed;
-  void suspendable.rest();
+  void suspendable.suspend();
   await turn();
-  void suspendable.wake();
+  void suspendable.resume();
   const sending = say('a');
   const closing = peer.leave();
   left.open();
   await closing;
   expect(await sending).toEqual(err(notSent));
-  await suspendable.wake();
+  await suspendable.resume();
   expect(story).toEqual(['1 has left', 'heard closed']);
 });
 

@@ -50,13 +50,13 @@ export class SuspendablePeers {
   };
 
   /** Call before the computer sleeps. Resolves when all peers have left their groups. */
-  async rest(): Promise<void> {
-    await Promise.all([...this.#peers].map((peer) => peer.rest()));
+  async suspend(): Promise<void> {
+    await Promise.all([...this.#peers].map((peer) => peer.suspend()));
   }
 
   /** Call after the computer wakes. Resolves when all suspended peers are running again. */
-  async wake(): Promise<void> {
-    await Promise.all([...this.#peers].map((peer) => peer.wake()));
+  async resume(): Promise<void> {
+    await Promise.all([...this.#peers].map((peer) => peer.resume()));
   }
 }
 
@@ -99,13 +99,13 @@ class SuspendablePeer implements PeerHandle {
     return this.#suspension !== null && (kind === 'closed' || kind === 'ready');
   }
 
-  rest(): Promise<void> {
+  suspend(): Promise<void> {
     this.#asleep = true;
     this.#queue = this.#queue.then(() => this.#suspend());
     return this.#queue;
   }
 
-  wake(): Promise<void> {
+  resume(): Promise<void> {
     this.#asleep = false;
     this.#queue = this.#queue.then(() => this.#resume());
     return this.#queue;

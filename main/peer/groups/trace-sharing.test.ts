@@ -89,9 +89,9 @@ test('a member that sends too many events, or future ones, cannot exhaust memory
     latest = Math.max(latest, ...told.map(({ at }) => at));
   });
   const fact = { at: 1e15, peer: 2, kind: 'writes', id: '1', text: 'x'.repeat(250_000) };
-  const facts = JSON.stringify([fact]);
+  const eventsJson = JSON.stringify([fact]);
   for (let i = 0; i < 400; i++)
-    ada.receive('ben', { kind: 'trace-events', at: monotonicNow(), facts });
+    ada.receive('ben', { kind: 'trace-events', at: monotonicNow(), eventsJson });
   expect(latest).toBeLessThanOrEqual(monotonicNow());
   expect(letters).toBeLessThan(70_000_000);
   ada.watch(null);

@@ -150,10 +150,10 @@ export class TraceSharing {
       lines.push(line);
     }
     this.#unsent = this.#unsent.slice(lines.length).slice(-UNSENT_MAX);
-    const facts = `[${lines.join()}]`;
+    const eventsJson = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
       if (this.#members.has(key))
-        peer.sendPresence({ kind: 'trace-events', at: monotonicNow(), facts }, id);
+        peer.sendPresence({ kind: 'trace-events', at: monotonicNow(), eventsJson }, id);
     }
   }
 
@@ -161,14 +161,17 @@ export class TraceSharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #onBatch(who: PeerKey, { at, facts }: Extract<TracePresence, { kind: 'trace-events' }>): void {
+  #onBatch(
+    who: PeerKey,
+    { at, eventsJson }: Extract<TracePresence, { kind: 'trace-events' }>,
+  ): void {
     const id = this.#idOf(who);
     if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
-    this.#receivedChars += facts.length;
+    this.#receivedChars += eventsJson.length;
     const now = monotonicNow();
     const behind = Math.min(now - at, this.#behind.get(who) ?? Infinity);
     this.#behind.set(who, behind);
-    const events = parseNodeTraceEvents(facts) ?? [];
+    const events = parseNodeTraceEvents(eventsJson) ?? [];
     // A member may report only its own events.
     const own = events.filter(({ peer }) => peer === id);
     // Clamped to now: the inspector would hold back an event from the future.

@@ -9,8 +9,8 @@ import { statusAt } from './testing/fake-node.ts';
 const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
 
-function said(sentAt: number, author = self): PendingMessage {
-  return { id: `m${sentAt}`, author, said: { kind: 'text', text: 'hi' }, sentAt, n: null };
+function payload(sentAt: number, author = self): PendingMessage {
+  return { id: `m${sentAt}`, author, payload: { kind: 'text', text: 'hi' }, sentAt, n: null };
 }
 
 function final(seq: number, sentAt: number): Row {
@@ -29,27 +29,27 @@ const here: PeerView = { ...ben, connected: true, suspected: false, phi: 0, rttM
 
 test.each<[string, Partial<ReplicationState>, number]>([
   ['nothing was written', {}, 0],
-  ['written after everybody had left', { pending: [said(101), said(102)] }, 2],
-  ['written while Ben was here, and not final yet', { pending: [said(99)] }, 0],
-  ['from somebody else', { pending: [said(101, ben.key)] }, 0],
+  ['written after everybody had left', { pending: [payload(101), payload(102)] }, 2],
+  ['written while Ben was here, and not final yet', { pending: [payload(99)] }, 0],
+  ['from somebody else', { pending: [payload(101, ben.key)] }, 0],
   [
     'an emoji below a message',
     {
       pending: [
-        { ...said(101), said: { kind: 'reaction', message: 'm1', emoji: '👍', isOn: true } },
+        { ...payload(101), payload: { kind: 'reaction', message: 'm1', emoji: '👍', isOn: true } },
       ],
     },
     0,
   ],
   ['final here alone', { rows: [final(10, 99), final(11, 99), final(12, 101)] }, 1],
-  ['Ben is here', { pending: [said(101)], status: { ...known.status, peers: [here] } }, 0],
-  ['nobody else is in the group', { pending: [said(101)], status: statusAt(10) }, 0],
+  ['Ben is here', { pending: [payload(101)], status: { ...known.status, peers: [here] } }, 0],
+  ['nobody else is in the group', { pending: [payload(101)], status: statusAt(10) }, 0],
   [
     'nothing comes or goes here any more',
-    { pending: [said(101)], status: { ...known.status, diverged: true } },
+    { pending: [payload(101)], status: { ...known.status, diverged: true } },
     0,
   ],
-  ['nobody was ever met', { pending: [said(101)], people: [] }, 0],
+  ['nobody was ever met', { pending: [payload(101)], people: [] }, 0],
 ])('%s', (_, part, count) => {
   expect(countUnreplicated({ ...known, ...part })).toBe(count);
 });

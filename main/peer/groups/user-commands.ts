@@ -4,7 +4,7 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
-import type { Answer, GroupArgs, UserCommandAnswers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs, UserCommandHandlers } from '../../../shared/ipc/requests.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import {
   type InviteView,
@@ -38,10 +38,10 @@ export interface UserCommandsOptions {
   /** URL of the download site; null if this build has none. */
   readonly site: string | null;
   /** Persists the members whose keys the user has verified. */
-  readonly confirmSafetyNumber: (compared: readonly PeerKey[]) => void;
+  readonly confirmSafetyNumber: (verifiedKeys: readonly PeerKey[]) => void;
 }
 
-export class UserCommands implements UserCommandAnswers {
+export class UserCommands implements UserCommandHandlers {
   readonly #options: UserCommandsOptions;
   readonly files: GroupFiles;
 
@@ -96,9 +96,9 @@ export class UserCommands implements UserCommandAnswers {
     const { peer, confirmSafetyNumber } = this.#options;
     if (peer.last.membership.safetyNumber().digits.join() !== digits.join()) return null;
     const members = personsOf(peer.status().members).filter(isAdmittedMember);
-    const compared = members.map(({ key }) => key);
-    confirmSafetyNumber(compared);
-    return compared;
+    const verifiedKeys = members.map(({ key }) => key);
+    confirmSafetyNumber(verifiedKeys);
+    return verifiedKeys;
   }
 
   loadRows(query: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
@@ -115,7 +115,7 @@ export class UserCommands implements UserCommandAnswers {
 
   /** A message's attachment; null if it has none. */
   async fileOf(message: MessageId): Promise<Attachment | null> {
-    const pending = this.#options.conversation.pending.find(({ id }) => id === message)?.said;
+    const pending = this.#options.conversation.pending.find(({ id }) => id === message)?.payload;
     const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
     return (content?.kind === 'text' ? content.file : undefined) ?? null;
   }

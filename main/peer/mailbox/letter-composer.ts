@@ -16,7 +16,7 @@ import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protoco
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
-import type { CommitClaim } from '../../../shared/record/mailbox.ts';
+import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
 import { deletedBy } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
@@ -105,7 +105,7 @@ export class LetterComposer {
   }
 
   /** The newest checkpoint of another voter, and this peer's own for `claim` if it is or was a voter. */
-  checkpointsAt(groupId: Uint8Array, claim: CommitClaim | null): readonly SignedCheckpoint[] {
+  checkpointsAt(groupId: Uint8Array, claim: CheckpointRecord | null): readonly SignedCheckpoint[] {
     const { core, group, identity, state } = this.#deps;
     const stored = state.data.checkpoint;
     const forwarded =

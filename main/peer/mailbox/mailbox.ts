@@ -30,7 +30,7 @@ import {
   isFileServerUrl,
 } from '../../../shared/record/file-servers.ts';
 import {
-  encodeCommitClaim,
+  encodeCheckpointRecord,
   encodeMailKeys,
   encodeRelayChoice,
   isRelayUrl,
@@ -193,7 +193,7 @@ export class Mailbox {
       .members.filter(isCurrentMember)
       .some(({ features = 0, key, learner }) => {
         if (learner !== true) return false;
-        if (members.hasSaidLearner(key)) return !hasFeature(features, FEATURE.ringing);
+        if (members.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
         const known = this.#state?.data.members[key];
         return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
       });
@@ -317,7 +317,7 @@ export class Mailbox {
     const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
     for (const { key } of fresh) this.#voters.add(key);
     if (fresh.length > 0 && entry.author === group.self && this.isOn)
-      void outbox.sendSilently(CHECKPOINT, encodeCommitClaim(entry));
+      void outbox.sendSilently(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 
   async close(): Promise<void> {

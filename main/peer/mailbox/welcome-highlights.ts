@@ -126,15 +126,15 @@ class RecordIndex {
   }
 
   #add(record: Message): void {
-    const said = payloadOf(record.body);
+    const payload = payloadOf(record.body);
     if (record.body[0] === LIST) this.#lists.push(record);
-    else if (said.kind === 'group-info') this.#info.push({ change: said.change, record });
-    else if (said.kind === 'departure' || said.kind === 'removal')
+    else if (payload.kind === 'group-info') this.#info.push({ change: payload.change, record });
+    else if (payload.kind === 'departure' || payload.kind === 'removal')
       this.#leavers.push(...this.#stepsIn(record));
-    else if ('message' in said) {
-      const records = this.#byTarget.get(said.message) ?? [];
+    else if ('message' in payload) {
+      const records = this.#byTarget.get(payload.message) ?? [];
       records.push(record);
-      this.#byTarget.set(said.message, records);
+      this.#byTarget.set(payload.message, records);
     }
   }
 
@@ -197,9 +197,9 @@ class RecordIndex {
   }
 
   #contentOf({ author, body }: Message, steps: readonly Step[]): { readonly list?: List } | null {
-    const said = payloadOf(body);
-    if (said.kind !== 'text') return null;
-    const content = contentAfterChanges(said, this.#deps.group.personOf(author), steps);
+    const payload = payloadOf(body);
+    if (payload.kind !== 'text') return null;
+    const content = contentAfterChanges(payload, this.#deps.group.personOf(author), steps);
     return content.kind === 'text' ? content : null;
   }
 

@@ -173,8 +173,8 @@ async function newestRecords(
   const ids = new Set(chosen.map(({ id }) => id));
   // A chosen list has its current picks already. Any other could seat a member who has left.
   const isCovered = ({ body, id }: Message): boolean => {
-    const said = payloadOf(body);
-    return ids.has(id) || (said.kind === 'pick' && ids.has(said.message));
+    const payload = payloadOf(body);
+    return ids.has(id) || (payload.kind === 'pick' && ids.has(payload.message));
   };
   const records = [
     ...entries.filter(({ kind, seq }) => kind === 'message' && seq <= commit),

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CHECKPOINT_PAGES } from './checkpointer.ts';
 import { LogDatabase } from './database.ts';
 import { DATABASE_FILE } from './file-names.ts';
-import { facts, group, messageOf, wideTail } from './store.acceptance.ts';
+import { metadata, group, messageOf, wideTail } from './store.acceptance.ts';
 import { store } from './testing/conversation.ts';
 
 const WAL_FILE = `${DATABASE_FILE}-wal`;
@@ -26,7 +26,7 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-checkpoints-'));
   const first = open(join(root, 'peer'));
   first.transaction(() => {
-    first.saveMetadata(facts);
+    first.saveMetadata(metadata);
     first.saveGroup(group);
   });
   first.close();

@@ -242,20 +242,20 @@ export class LogDatabase {
   }
 
   /** Replaces the folder's metadata; inside {@link transaction} only. */
-  saveMetadata(facts: FolderMetadata): void {
+  saveMetadata(metadata: FolderMetadata): void {
     const state = this.#state;
     // A new key begins its own chain of records.
-    if (state.identity_seed !== null && !bytesEqual(state.identity_seed, facts.privateKey))
+    if (state.identity_seed !== null && !bytesEqual(state.identity_seed, metadata.privateKey))
       state.last_own = null;
-    state.self_id = facts.selfId;
-    state.identity_seed = new Uint8Array(facts.privateKey);
+    state.self_id = metadata.selfId;
+    state.identity_seed = new Uint8Array(metadata.privateKey);
     // The seal must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
-    state.name = decodeUtf8(encodeUtf8(facts.name));
-    state.host = decodeUtf8(encodeUtf8(facts.host));
-    state.port = facts.port;
-    state.anywhere = Number(facts.anywhere);
-    state.created_at = facts.createdAt;
-    this.markStale(facts.stale ?? null);
+    state.name = decodeUtf8(encodeUtf8(metadata.name));
+    state.host = decodeUtf8(encodeUtf8(metadata.host));
+    state.port = metadata.port;
+    state.anywhere = Number(metadata.anywhere);
+    state.created_at = metadata.createdAt;
+    this.markStale(metadata.stale ?? null);
     this.#db
       .prepare(
         `UPDATE state SET self_id = ?, identity_seed = ?, name = ?, host = ?, port = ?,

@@ -26,10 +26,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 /** A message's text, or else the kind of the entry. */
 function wordsOf({ body, kind }: Entry): string {
   if (kind !== 'message') return kind;
-  const said = payloadOf(body);
-  if ('text' in said) return said.text;
-  if ('name' in said) return said.name;
-  return said.kind === 'reaction' ? said.emoji : said.kind;
+  const payload = payloadOf(body);
+  if ('text' in payload) return payload.text;
+  if ('name' in payload) return payload.name;
+  return payload.kind === 'reaction' ? payload.emoji : payload.kind;
 }
 
 /** Opens a copy of a folder or a tarball in testdata/, and reads everything in it. */
@@ -65,7 +65,7 @@ test('the data folder of e07d30d opens', async () => {
     ...['voters', 'leader', 'voters', 'erased', 'deletion', 'Who is coming? 🛶'],
     ...['Ben', 'I am, @Ada.', '👍', 'Who is coming on Friday?', 'Lake weekend'],
   ]);
-  expect(waiting).toMatchObject([{ said: { text: 'Until Friday, then.' } }]);
+  expect(waiting).toMatchObject([{ payload: { text: 'Until Friday, then.' } }]);
 });
 
 const PACKED = Array.from({ length: 20 }, (_, i) => `Packed item ${i + 1}`);
@@ -90,7 +90,7 @@ test.each([
   expect(told.accepted.filter((message) => !held.includes(message))).toEqual([]);
   const words = [
     ...history.map(wordsOf),
-    ...waiting.map(({ said }) => ('text' in said ? said.text : said.kind)),
+    ...waiting.map(({ payload }) => ('text' in payload ? payload.text : payload.kind)),
   ];
   expect(words).toEqual(
     expect.arrayContaining(['erased', 'I am, @Ada.', '👍', 'Who drives?', 'The route']),

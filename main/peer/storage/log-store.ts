@@ -105,7 +105,7 @@ export interface LogStore {
   /** What the folder held at opening. */
   readonly stored: StoredState;
   /** Replaces the metadata; resolves when it is durable. */
-  readonly saveMetadata: (facts: FolderMetadata) => Promise<void>;
+  readonly saveMetadata: (metadata: FolderMetadata) => Promise<void>;
   /** Stores the group and, if this peer founds it, its first entry; resolves when durable. */
   readonly saveGroup: (group: StoredGroup, first: Entry | null) => Promise<void>;
   /**

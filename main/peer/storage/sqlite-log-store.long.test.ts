@@ -31,7 +31,7 @@ import { SCHEMA_VERSION, UNRELEASED } from './migrations/index.ts';
 import { openSqliteLogStore } from './sqlite-log-store.ts';
 import {
   drive,
-  facts,
+  metadata,
   group,
   makeLog,
   messageOf,
@@ -87,7 +87,7 @@ function folderWith(count: number): Promise<string> {
 async function folderOf(log: readonly Entry[], pending: readonly Message[]): Promise<string> {
   const folder = newFolder();
   const driver = await drive(opener(folder));
-  await driver.store.saveMetadata(facts);
+  await driver.store.saveMetadata(metadata);
   await driver.store.saveGroup(group, log[0] ?? null);
   driver.write(
     { kind: 'promise', epoch: { number: 9, leader: 9 } },
@@ -154,7 +154,7 @@ describe('the SQLite store', () => {
     const folder = newFolder();
     const opened = await tryOpen(folder);
     if (!opened.ok) throw new Error(opened.error.message);
-    await opened.value.saveMetadata({ ...facts, name: 'half \ud83d' });
+    await opened.value.saveMetadata({ ...metadata, name: 'half \ud83d' });
     await opened.value.close();
     expect(codeOf(folder)).toBe('opened');
   });
@@ -164,7 +164,7 @@ describe('the SQLite store', () => {
     mkdirSync(folder, { mode: 0o755 });
     const opened = await tryOpen(folder);
     if (!opened.ok) throw new Error(opened.error.message);
-    await opened.value.saveMetadata(facts);
+    await opened.value.saveMetadata(metadata);
     for (const name of readdirSync(folder)) {
       expect([name, statSync(join(folder, name)).mode & 0o077]).toEqual([name, 0]);
     }

@@ -86,8 +86,8 @@ class SqliteLogStore implements LogStore {
     port.listen((reply) => this.#onReply(reply));
   }
 
-  async saveMetadata(facts: FolderMetadata): Promise<void> {
-    await this.#ask((token) => ({ kind: 'save-facts', token, facts }));
+  async saveMetadata(metadata: FolderMetadata): Promise<void> {
+    await this.#ask((token) => ({ kind: 'save-metadata', token, metadata }));
   }
 
   async saveGroup(group: StoredGroup, first: Entry | null): Promise<void> {

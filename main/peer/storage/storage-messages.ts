@@ -6,7 +6,7 @@ import type { PackedStoredState } from './stored-state.ts';
 /** Processed in FIFO order. The reply echoes `token`. */
 export type StorageRequest =
   | { readonly kind: 'write'; readonly upTo: number; readonly packed: Uint8Array }
-  | { readonly kind: 'save-facts'; readonly token: number; readonly facts: FolderMetadata }
+  | { readonly kind: 'save-metadata'; readonly token: number; readonly metadata: FolderMetadata }
   | {
       readonly kind: 'save-group';
       readonly token: number;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { PeerError } from '../../../shared/model.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { StorageServer } from './storage-server.ts';
-import { facts, group } from './store.acceptance.ts';
+import { metadata, group } from './store.acceptance.ts';
 
 const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 const packed = new Uint8Array(1);
@@ -23,7 +23,7 @@ function serve(refuses: (attempt: number) => boolean, refusesCopy = false) {
       return null;
     },
     apply: () => done.push('write'),
-    saveMetadata: () => done.push('facts'),
+    saveMetadata: () => done.push('metadata'),
     saveGroup: () => done.push('group'),
     findIds: () => new Uint8Array(0),
     readEntries: () => new Uint8Array(0),
@@ -58,7 +58,7 @@ test('after a failed write nothing is written or acknowledged, even if the disk 
   const { server, done, said } = serve((attempt) => attempt === 1);
   server.run([write(1)]);
   server.run([write(2)]);
-  server.run([{ kind: 'save-facts', token: 1, facts }]);
+  server.run([{ kind: 'save-metadata', token: 1, metadata }]);
   server.run([{ kind: 'read-entries', token: 2, range: { from: 1, to: 1, bytesMax: 1 } }]);
   expect(server.run([write(3), { kind: 'close' }])).toBe('closed');
   expect(done).toEqual(['close']);

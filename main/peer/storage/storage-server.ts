@@ -184,8 +184,8 @@ export class StorageServer {
 
   #answer(request: Exclude<StorageRequest, { kind: 'write' | 'close' }>): Uint8Array {
     switch (request.kind) {
-      case 'save-facts':
-        this.#db.saveMetadata(request.facts);
+      case 'save-metadata':
+        this.#db.saveMetadata(request.metadata);
         return NOTHING;
       case 'save-group':
         this.#db.saveGroup(request.group, request.keep);
@@ -229,5 +229,5 @@ function isWrite(request: StorageRequest): boolean {
 
 /** Whether the request stores the identity of the peer or of its group. */
 function isIdentity({ kind }: StorageRequest): boolean {
-  return kind === 'save-facts' || kind === 'save-group';
+  return kind === 'save-metadata' || kind === 'save-group';
 }

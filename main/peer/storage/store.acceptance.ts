@@ -30,7 +30,7 @@ export const wideTail: TailLimits = { entries: 1_000, bytes: 1_000_000 };
 
 export const group: StoredGroup = stored(testGroup);
 
-export const facts: FolderMetadata = {
+export const metadata: FolderMetadata = {
   selfId: 3,
   privateKey: new Uint8Array(32).fill(9),
   name: 'Ada',
@@ -144,7 +144,7 @@ export async function drive(open: OpenStore, tail = wideTail): Promise<LogStoreD
 
 async function openFounded(open: OpenStore, log: readonly Entry[]): Promise<LogStoreDriver> {
   const driver = await drive(open);
-  await driver.store.saveMetadata(facts);
+  await driver.store.saveMetadata(metadata);
   await driver.store.saveGroup(group, log[0] ?? null);
   return driver;
 }
@@ -169,13 +169,13 @@ export function acceptLogStore(fresh: () => OpenStore): void {
   test("a joining peer's metadata is stored before its group is known", async () => {
     const open = fresh();
     const first = await drive(open);
-    await first.store.saveMetadata(facts);
+    await first.store.saveMetadata(metadata);
     const second = await reopen(open, first);
-    expect(second.store.stored).toEqual({ metadata: facts, group: null, durable: null });
+    expect(second.store.stored).toEqual({ metadata, group: null, durable: null });
     await second.store.saveGroup(group, null);
     const third = await reopen(open, second);
     expect(third.store.stored).toEqual({
-      metadata: facts,
+      metadata,
       group,
       durable: {
         promised: { number: 0, leader: 0 },
@@ -365,7 +365,7 @@ export function acceptLogStore(fresh: () => OpenStore): void {
       throw new Error('nothing may fail here');
     };
     const store = await open({ persisted: (upTo) => persisted(upTo), failed }, wideTail);
-    await store.saveMetadata(facts);
+    await store.saveMetadata(metadata);
     await store.saveGroup(group, log[0] ?? null);
     store.write({ number: 1, ops: [{ kind: 'mark', seq: 1 }], urgent: false });
     expect(await stored).toBe(1);

@@ -27,16 +27,16 @@ export type PackedStoredState = Omit<StoredState, 'durable'> & {
 };
 
 /** Decodes the result of {@link loadStored}, on the main thread. */
-export function unpackStored({ metadata: facts, group, durable }: PackedStoredState): StoredState {
-  if (durable === null) return { metadata: facts, group, durable };
-  return { metadata: facts, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
+export function unpackStored({ metadata, group, durable }: PackedStoredState): StoredState {
+  if (durable === null) return { metadata, group, durable };
+  return { metadata, group, durable: { ...durable, tail: unpackEntries(durable.tail) } };
 }
 
 /** The database must have passed the integrity checks. */
 export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredState {
   const state = db.prepare('SELECT * FROM state').get() as StateRow;
-  const facts = state.self_id === null ? null : factsOf(state, state.self_id);
-  if (state.group_id === null) return { metadata: facts, group: null, durable: null };
+  const metadata = state.self_id === null ? null : metadataOf(state, state.self_id);
+  if (state.group_id === null) return { metadata, group: null, durable: null };
   const group: StoredGroup = {
     id: plain(state.group_id),
     roots: plain(must(state.group_roots, 'a group has roots')),
@@ -44,7 +44,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   };
   const first = firstOfTail(db, state.mark, limits);
   return {
-    metadata: facts,
+    metadata,
     group,
     durable: {
       promised: { number: state.promised_number, leader: state.promised_leader },
@@ -60,7 +60,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   };
 }
 
-function factsOf(state: StateRow, selfId: number): FolderMetadata {
+function metadataOf(state: StateRow, selfId: number): FolderMetadata {
   return {
     selfId,
     privateKey: plain(must(state.identity_seed, 'a peer has a key')),

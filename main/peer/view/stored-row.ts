@@ -63,7 +63,7 @@ const KINDS = [
   'member-name',
   'departure',
   'removal',
-  'went-on',
+  'forked',
   'mailbox',
   'retirement',
   'group-info',

@@ -41,7 +41,7 @@ function seek(nearby: MdnsDiscovery, group: Uint8Array, port: number): string[] 
 }
 
 function answersIn(air: FakeMulticastNetwork): BeaconAnswer[] {
-  return air.said
+  return air.payload
     .flatMap(({ datagram }) => decodeDiscoveryMessages(datagram))
     .filter((word) => word.kind === 'answer');
 }
@@ -51,7 +51,7 @@ describe('members', () => {
     const air = new FakeMulticastNetwork();
     const [ours, other] = [secureRandomBytes(16), secureRandomBytes(16)];
     const ann = seek(open(air, '10.0.0.1'), ours, 6001);
-    await vi.waitFor(() => expect(air.said).not.toEqual([]));
+    await vi.waitFor(() => expect(air.payload).not.toEqual([]));
     const stranger = seek(open(air, '10.0.0.3'), other, 6003);
     const ben = seek(open(air, '10.0.0.2'), ours, 6002);
     await vi.waitFor(() => {
@@ -69,8 +69,8 @@ describe('members', () => {
     await vi.waitFor(() => expect(found).toEqual(['10.0.0.1:6001']));
 
     const ben = seek(open(cafe, '10.0.0.2'), group, 6002);
-    await vi.waitFor(() => expect(cafe.said).not.toEqual([]));
-    for (const { datagram, from } of home.said) {
+    await vi.waitFor(() => expect(cafe.payload).not.toEqual([]));
+    for (const { datagram, from } of home.payload) {
       cafe.say(datagram, from);
       cafe.say(datagram, '10.0.0.66');
     }
@@ -88,7 +88,7 @@ describe('members', () => {
     const ann = seek(open(air, '10.0.0.1'), group, 6001);
     const ben = seek(open(air, '10.0.0.2'), group, 6002);
     await vi.waitFor(() => expect([...ann, ...ben]).toEqual(['10.0.0.2:6002', '10.0.0.1:6001']));
-    expect(air.said.filter(({ from }) => from === '10.0.0.66')).not.toEqual([]);
+    expect(air.payload.filter(({ from }) => from === '10.0.0.66')).not.toEqual([]);
   });
 
   test('answer an outsider with unlinkable entries that hide the number of their groups', async () => {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { drive, facts, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
+import { drive, metadata, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
 import { walDamage } from './wal-check.ts';
 
 const COUNT = 40;
@@ -27,7 +27,7 @@ beforeAll(async () => {
     return opened.value;
   });
   const log = makeLog(COUNT);
-  await driver.store.saveMetadata(facts);
+  await driver.store.saveMetadata(metadata);
   await driver.store.saveGroup(group, log[0] ?? null);
   driver.write({ kind: 'promise', epoch: { number: 1, leader: 3 } });
   for (const entry of log.slice(1)) {
@@ -118,7 +118,7 @@ test("the peer's identity and group survive a lost WAL", async () => {
   const handlers = { persisted: () => {}, failed: () => {} };
   const opened = await openSqliteLogStore({ folder, tail: wideTail, handlers });
   expect(opened.ok && opened.value.stored).toMatchObject({
-    metadata: { ...facts, stale: 'no-wal' },
+    metadata: { ...metadata, stale: 'no-wal' },
     group,
   });
   if (opened.ok) await opened.value.close();

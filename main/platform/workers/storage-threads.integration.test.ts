@@ -8,7 +8,7 @@ import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { LogStore } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { countThreads, diskOf, openStoragePort, THREADS_PER_DISK } from './storage-threads.ts';
-import { facts, group, wideTail } from '../../peer/storage/store.acceptance.ts';
+import { metadata, group, wideTail } from '../../peer/storage/store.acceptance.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-threads-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -42,7 +42,7 @@ test('folders on one disk share a few threads, and one that fails or closes does
   // Windows does not allow deleting a folder with open files.
   if (process.platform !== 'win32') {
     rmSync(join(root, 'abandoned'), { recursive: true });
-    await failing.saveMetadata(facts);
+    await failing.saveMetadata(metadata);
     expect(failures).toEqual(['DISK']);
   }
   await failing.close();
@@ -54,7 +54,7 @@ test('folders on one disk share a few threads, and one that fails or closes does
   await elsewhere.closed;
 
   for (const [at, store] of healthy.entries()) {
-    await store.saveMetadata({ ...facts, name: `peer ${at}` });
+    await store.saveMetadata({ ...metadata, name: `peer ${at}` });
     await store.saveGroup(group, null);
   }
   const [first, ...others] = healthy;

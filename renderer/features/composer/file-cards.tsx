@@ -32,7 +32,7 @@ export function FileCards({ files }: { readonly files: readonly DraftAttachment[
       {waiting.length > 0 && (
         <>
           <CardList files={waiting} />
-          <LocationNote files={waiting} />
+          <LocationHint files={waiting} />
           {waiting.some(({ file }) => file.size > MAILED_FILE_BYTES_MAX) && <TooLargeNote />}
         </>
       )}
@@ -71,7 +71,7 @@ function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
 }
 
 /** Says whether the files carry location metadata, and offers to send photos with it. */
-function LocationNote({ files }: { readonly files: readonly DraftAttachment[] }) {
+function LocationHint({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { keepUnchanged } = useActions();
   const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
   const changed = files.filter(

@@ -10,7 +10,7 @@ import { onBeforeUnload } from '../../store/before-unload.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
 import { formatMediaDuration } from '../../text/duration.ts';
-import { ComposerNote } from './composer-note.tsx';
+import { ComposerHint } from './composer-hint.tsx';
 import './voice-recorder.css';
 
 /** Number of level samples shown, one per tenth of a second. */
@@ -150,7 +150,7 @@ export function DiscardedRecording({ refocus }: { readonly refocus: () => void }
     refocus();
   };
   return (
-    <ComposerNote Icon={Trash2} onClose={end}>
+    <ComposerHint Icon={Trash2} onClose={end}>
       {t.voice.discarded}{' '}
       <button
         type="button"
@@ -162,7 +162,7 @@ export function DiscardedRecording({ refocus }: { readonly refocus: () => void }
       >
         {t.voice.undo}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }
 

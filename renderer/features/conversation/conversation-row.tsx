@@ -207,7 +207,7 @@ const SYSTEM_ICONS = {
   departure: LogOut,
   removal: LogOut,
   retirement: LogOut,
-  'went-on': Flag,
+  forked: Flag,
   mailbox: Mailbox,
   'group-name': PenLine,
   'group-info': PenLine,

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 
 /** Whether the selected group opened after the window had shown that no member answered. */
 export function useHasWaited(): boolean {
@@ -32,8 +32,8 @@ export function WelcomeLine() {
   }, []);
   if (isClosed) return null;
   return (
-    <ComposerNote Icon={Check} onClose={() => setClosed(true)}>
+    <ComposerHint Icon={Check} onClose={() => setClosed(true)}>
       {t.joining.welcome}
-    </ComposerNote>
+    </ComposerHint>
   );
 }

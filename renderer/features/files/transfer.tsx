@@ -152,7 +152,7 @@ export function PictureProgress(props: TransferProps) {
 }
 
 /** Explains in the lightbox why a smaller copy is shown instead of the original. */
-export function MissingPictureNote(props: TransferProps) {
+export function MissingPictureHint(props: TransferProps) {
   const note = useLaterNote(props);
   if (!isWaitingForSource(props.state)) return <DownloadProgress {...props} />;
   return <span className="transfer transfer-nobody">{note}</span>;

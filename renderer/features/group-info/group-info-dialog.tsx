@@ -15,7 +15,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from './avatars.tsx';
-import { OlderAppsNote } from './older-apps-note.tsx';
+import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
 
@@ -68,7 +68,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
         />
       )}
       {error !== null && <p role="alert">{error}</p>}
-      <OlderAppsNote />
+      <OlderAppsHint />
     </Dialog>
   );
 }

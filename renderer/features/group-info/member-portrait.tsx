@@ -5,7 +5,7 @@ import { memberPictureOf } from '../../store/group-info.ts';
 import { canSendToGroup, isSelf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { MemberAvatar } from './avatars.tsx';
-import { OlderAppsNote } from './older-apps-note.tsx';
+import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
 
@@ -28,7 +28,7 @@ export function MemberPortrait({ who }: { readonly who: PersonKey }) {
           </div>
         )}
       </div>
-      {isOwn && <OlderAppsNote />}
+      {isOwn && <OlderAppsHint />}
     </>
   );
 }

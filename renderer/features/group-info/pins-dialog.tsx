@@ -11,7 +11,7 @@ import { MessageText } from '../../text/message-text.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { MemberAvatar } from './avatars.tsx';
-import { OlderAppsNote } from './older-apps-note.tsx';
+import { OlderAppsHint } from './older-apps-hint.tsx';
 import './dialogs.css';
 
 export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
@@ -31,7 +31,7 @@ export function PinsDialog({ onClose }: { readonly onClose: () => void }) {
       <p className="info-small">
         {isRestricted ? t.groupInfo.adminsMay : t.groupInfo.everybodyMay}
       </p>
-      <OlderAppsNote />
+      <OlderAppsHint />
     </Dialog>
   );
 }

@@ -21,7 +21,7 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
       <ConfirmButtons
         label={t.goingOn.goOn}
         isDestructive
-        onConfirm={() => forkGroup({ how: 'alone' })}
+        onConfirm={() => forkGroup({ how: 'create' })}
         onClose={onClose}
       />
     </Dialog>

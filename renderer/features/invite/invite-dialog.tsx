@@ -14,7 +14,7 @@ import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
-import { MailboxInviteNote } from '../mailbox/mailbox-invite-note.tsx';
+import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
@@ -48,7 +48,7 @@ export function InviteDialog(props: {
       />
       {problem !== '' && <p role="alert">{problem}</p>}
       {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress reach={reach} />)}
-      {!isBusy && reach === 'elsewhere' && <MailboxInviteNote failure={mailbox.problem} />}
+      {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
       {!isBusy && (reach !== null || isLoopbackOnly) && <Invitation reach={reach} self={self} />}
       {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}

@@ -7,7 +7,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { groupTitle } from '../../store/selectors.ts';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
-import { PrivacyNote } from '../onboarding/privacy-note.tsx';
+import { PrivacyHint } from '../onboarding/privacy-hint.tsx';
 import './nearby.css';
 
 /** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */
@@ -66,7 +66,7 @@ export function NearbyGroups(props: {
           </li>
         ))}
       </ul>
-      <PrivacyNote words={t.nearby.elsewhere} />
+      <PrivacyHint words={t.nearby.elsewhere} />
     </section>
   );
 }

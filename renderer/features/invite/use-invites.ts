@@ -7,11 +7,11 @@ import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.t
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** Default use limit and lifetime (milliseconds) of an invite. */
-const FIRST_USES = 10;
-const FIRST_MS = 7 * 86_400_000;
+const DEFAULT_USES = 10;
+const DEFAULT_LIFETIME_MS = 7 * 86_400_000;
 
 /** The default use limit for people in the same room, who may be a whole class. */
-const FIRST_USES_HERE = 50;
+const DEFAULT_USES_HERE = 50;
 
 /** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };
@@ -87,7 +87,10 @@ export function useInvites(reach: InviteReach | null) {
 }
 
 export function defaultInviteTerms(reach: InviteReach | null): InviteTerms {
-  return { uses: reach === 'here' ? FIRST_USES_HERE : FIRST_USES, until: Date.now() + FIRST_MS };
+  return {
+    uses: reach === 'here' ? DEFAULT_USES_HERE : DEFAULT_USES,
+    until: Date.now() + DEFAULT_LIFETIME_MS,
+  };
 }
 
 function isOwn(invite: InviteView): invite is OwnInvite {

@@ -54,7 +54,7 @@ test('a pending pick is labelled “so far”, and its result is announced to sc
   expect(asked('pick')).toEqual([{ group: 'here', message: 'list', option: 1, isOn: true }]);
   const pick = waitingMessage('', {
     author: ann,
-    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+    payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
   act(() => fake.emit('message-accepted', pick));
   const heard = within(screen.getByRole('group', { name: 'List' })).getByRole('status');
@@ -111,7 +111,7 @@ test('a list asks for the seats of each option, and checks them', async () => {
 test('another member’s pending pick is not shown as settled', async () => {
   const pick = waitingMessage('', {
     author: cleo,
-    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+    payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
   show({ conversation: conversationOf([carRow([])]), pending: [pick] });
   await screen.findByText('Not settled yet');
@@ -122,7 +122,7 @@ test('another member’s pending pick is not shown as settled', async () => {
 test('a pending pick without seats is only ticked', async () => {
   const pick = waitingMessage('', {
     author: ann,
-    said: { kind: 'pick', message: 'list', option: 1, isOn: true },
+    payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
   show({ conversation: conversationOf([carRow([], 0)]), pending: [pick] });
   await screen.findByRole('button', { name: /^Car/, pressed: true });

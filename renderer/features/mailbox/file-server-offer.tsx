@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, mayChooseRelays, useMailboxCommand } from './use-mailbox.ts';
 
 function isUndecided({ app, status }: ChatState): boolean {
@@ -23,7 +23,7 @@ export function FileServerOffer({ children }: { readonly children: ReactNode }) 
   if (isOff && !wasOff) setWasOff(true);
   if (!useChat(isUndecided) || wasOff) return children;
   return (
-    <ComposerNote
+    <ComposerHint
       Icon={Mailbox}
       onClose={() => {
         if (!isBusy) void switchFileServersOff();
@@ -38,6 +38,6 @@ export function FileServerOffer({ children }: { readonly children: ReactNode }) 
       >
         {t.mailbox.files.switchOn}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }

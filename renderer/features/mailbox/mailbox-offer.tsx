@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from './use-mailbox.ts';
 
 export function isMailboxOffered(state: ChatState): boolean {
@@ -20,7 +20,7 @@ export function MailboxOffer() {
   const explained = useChat(explainMailbox);
   if (!useChat(isMailboxOffered)) return null;
   return (
-    <ComposerNote Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
+    <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
       {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${explained}`}{' '}
       <button
         type="button"
@@ -30,6 +30,6 @@ export function MailboxOffer() {
       >
         {t.mailbox.switchOn}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }

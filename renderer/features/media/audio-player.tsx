@@ -68,13 +68,13 @@ export function AudioAttachment(props: AttachmentStateProps) {
       isTabbable={isTabbable}
       onPlay={address === null ? get : () => play(address, title)}
     >
-      <DownloadNote {...props} isAwaited={isAwaited} />
+      <DownloadHint {...props} isAwaited={isAwaited} />
     </SoundPlayer>
   );
 }
 
 /** Size or download state. The long explanation for a file without a source appears only after the user presses play. */
-function DownloadNote(props: AttachmentStateProps & { readonly isAwaited: boolean }) {
+function DownloadHint(props: AttachmentStateProps & { readonly isAwaited: boolean }) {
   const { file, isAwaited, state } = props;
   if (state?.isWanted !== true)
     return isVoice(file) && isDownloaded(state) ? null : t.files.size(file.size);

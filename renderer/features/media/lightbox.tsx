@@ -19,7 +19,7 @@ import {
   type AttachmentProps,
   DownloadProgress,
   isDownloaded,
-  MissingPictureNote,
+  MissingPictureHint,
   useFileState,
 } from '../files/transfer.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -133,7 +133,7 @@ function LightboxContent(props: AttachmentProps) {
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
   const thumbnail = file.preview.length > 0 ? thumbnailDataUrl(file.preview) : null;
-  const Progress = file.media === 'picture' ? MissingPictureNote : DownloadProgress;
+  const Progress = file.media === 'picture' ? MissingPictureHint : DownloadProgress;
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
@@ -146,7 +146,7 @@ function LightboxContent(props: AttachmentProps) {
           standIn={thumbnail}
         />
         <div className="picture-state viewer-note">
-          <MissingPictureNote {...props} state={state} />
+          <MissingPictureHint {...props} state={state} />
         </div>
       </>
     );

@@ -148,7 +148,7 @@ test('a message’s popup closes when its author deletes it', async () => {
   await press('More actions', line);
   expect(screen.getByRole('menu')).toBeDefined();
   const deletion = waitingMessage('', {
-    said: { kind: 'deletion', message: 'm41' },
+    payload: { kind: 'deletion', message: 'm41' },
     author: keyOf(2),
     n: 44,
   });
@@ -218,8 +218,8 @@ test('a click on a reaction toggles the user’s own', async () => {
   const emoji = screen.getByRole('button', { name: '👍 2 from Ben Okafor and Chiara' });
   await userEvent.click(emoji);
   expect(asked('react')).toEqual([{ group: 'here', message: 'm41', emoji: '👍', isOn: true }]);
-  const said = { kind: 'reaction', message: 'm41', emoji: '👍', isOn: true } as const;
-  act(() => fake.emit('message-accepted', waitingMessage('', { said })));
+  const payload = { kind: 'reaction', message: 'm41', emoji: '👍', isOn: true } as const;
+  act(() => fake.emit('message-accepted', waitingMessage('', { payload })));
   expect(emoji.textContent).toBe('👍 3 from Ben Okafor, Chiara and you');
   await userEvent.click(emoji);
   expect(asked('react')[1]).toMatchObject({ isOn: false });
@@ -238,8 +238,8 @@ test('Arrow Up in an empty composer edits the last own message, and leaves the d
   expect(asked('editMessage')).toEqual([{ group: 'here', message: 'm42', text: 'I do not' }]);
   expect(composer().value).toBe('');
   expect(asked('saveDraft')).toEqual([]);
-  const said = { kind: 'edit', message: 'm42', text: 'I do not' } as const;
-  act(() => fake.emit('message-accepted', waitingMessage('', { said })));
+  const payload = { kind: 'edit', message: 'm42', text: 'I do not' } as const;
+  act(() => fake.emit('message-accepted', waitingMessage('', { payload })));
   const line = await lineOf('I do not');
   await press('edited', line);
   const dialog = within(await screen.findByRole('dialog', { name: 'About this message' }));

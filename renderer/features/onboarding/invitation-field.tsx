@@ -13,7 +13,7 @@ import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
 import { InvitedPeople } from './invited-people.tsx';
-import { PrivacyNote } from './privacy-note.tsx';
+import { PrivacyHint } from './privacy-hint.tsx';
 
 /** Result of parsing an invite link. */
 export type InviteParseResult =
@@ -60,9 +60,9 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
   if (usesMailbox === true) {
     const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
     const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
-    return <PrivacyNote words={words.join(' ')} />;
+    return <PrivacyHint words={words.join(' ')} />;
   }
-  if (seeds.some(isDhtAddress)) return <PrivacyNote words={t.invitation.elsewhere} />;
+  if (seeds.some(isDhtAddress)) return <PrivacyHint words={t.invitation.elsewhere} />;
   return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
 }
 

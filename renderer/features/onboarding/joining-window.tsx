@@ -32,7 +32,7 @@ import { FirstTexts, useIsAcceptedChat } from '../direct/first-texts.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
-import { HostNote } from '../shell/chat-window.tsx';
+import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { NoteToSend } from './note-to-send.tsx';
@@ -44,7 +44,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const title = useChat(groupTitle);
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
-  const hostNote = use(HostNote);
+  const hostNote = use(HostHint);
   const isChat = useIsAcceptedChat(group?.ref) && phase.mail === 'posted';
   return (
     <div className="window">

@@ -206,7 +206,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   const { id, isHere, isSelf, isUninvited, key, name } = person;
   const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
-  const isVerified = useChat((state) => !isSelf && state.compared.includes(key));
+  const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
   return (
     <li className="person" data-peer={id} data-here={isHere}>
       <MemberAvatar who={key} size="medium" />
@@ -232,7 +232,7 @@ function PersonRow({ person }: { readonly person: Person }) {
         {isUninvited && <TriangleAlert className="person-uninvited" size={14} aria-hidden />}
       </span>
       {isLeader && <span className="badge">{t.people.leads}</span>}
-      <PersonNotes person={person} />
+      <PersonHints person={person} />
     </li>
   );
 }
@@ -257,7 +257,7 @@ function useAbsence(person: Person): string {
 }
 
 /** The line below a person's name. */
-function PersonNotes({ person }: { readonly person: Person }) {
+function PersonHints({ person }: { readonly person: Person }) {
   const { id, isAdmin, isHere, isUninvited, key } = person;
   const now = useChat((state) => describeReadStatus(state, key));
   const reading = useDelayedValue(now, (next, shown) =>

@@ -22,7 +22,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const { onClose, who } = props;
   const { appoint, openDialog } = useActions();
   const status = useChat((state) => state.status);
-  const isVerified = useChat((state) => state.compared.includes(who));
+  const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const [isRemoving, setRemoving] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const isTouch = useIsTouch();
@@ -76,7 +76,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
 function Facts({ member, name }: { readonly member: MemberEntry; readonly name: string }) {
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
-  const isVerified = useChat((state) => state.compared.includes(key));
+  const isVerified = useChat((state) => state.verifiedKeys.includes(key));
   const isTouch = useIsTouch();
   const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
   const route = here === undefined ? '' : describeRoute(status, here);

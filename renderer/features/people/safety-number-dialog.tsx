@@ -46,8 +46,8 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
               type="button"
               className="button button-primary"
               onClick={() =>
-                void confirmSafetyNumber({ digits: safetyNumber.digits }).then((compared) =>
-                  setResult(compared === null ? 'changed' : 'done'),
+                void confirmSafetyNumber({ digits: safetyNumber.digits }).then((verifiedKeys) =>
+                  setResult(verifiedKeys === null ? 'changed' : 'done'),
                 )
               }
             >

@@ -6,7 +6,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
 const RestoreDialog = lazy(async () => ({
@@ -36,7 +36,7 @@ export function RecoveryOffer() {
   const { dismissRecoveryNote, openDialog } = useActions();
   if (!useChat(isOffered)) return null;
   return (
-    <ComposerNote Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
+    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
       {t.recovery.offer}{' '}
       <button
         type="button"
@@ -45,7 +45,7 @@ export function RecoveryOffer() {
       >
         {t.recovery.make}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }
 

@@ -37,9 +37,9 @@ test('finds messages that became final since the last search, newest first', () 
 test('a hit disappears once its message is deleted or hidden, even by a pending record', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: 'a pot', author: keyOf(1) }));
   const changes = [
-    waitingMessage('', { said: { kind: 'deletion', message: 'm1' } }),
-    waitingMessage('', { said: { kind: 'hiding', message: 'm2', isHidden: true } }),
-    waitingMessage('', { said: { kind: 'deletion', message: 'm3' }, author: keyOf(2) }),
+    waitingMessage('', { payload: { kind: 'deletion', message: 'm1' } }),
+    waitingMessage('', { payload: { kind: 'hiding', message: 'm2', isHidden: true } }),
+    waitingMessage('', { payload: { kind: 'deletion', message: 'm3' }, author: keyOf(2) }),
   ];
   const now = rows.map((row) => (row.seq === 4 ? { ...row, kind: 'erased' as const } : row));
   const conversation = conversationIn(conversationOf(now), changes);

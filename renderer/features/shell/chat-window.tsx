@@ -36,10 +36,10 @@ import { Notices } from './notices.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './chat-window.css';
 
-/** A note of the host's own, such as a browser's offer to notify. It is shown above the composer. */
-export const HostNote = createContext<ReactNode>(null);
+/** A hint from the host, such as a browser's offer to notify. It is shown above the composer. */
+export const HostHint = createContext<ReactNode>(null);
 
-/** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostNote}. */
+/** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostHint}. */
 export const IsChatLeft = createContext(false);
 
 export function ChatWindow(props: {
@@ -61,7 +61,7 @@ export function ChatWindow(props: {
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
   const isPage = useCapabilities().host === 'browser';
-  const hostNote = use(HostNote);
+  const hostNote = use(HostHint);
   const now = useMemo(
     () => (status === null ? null : describeGroupHealth(status, isPage)),
     // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.

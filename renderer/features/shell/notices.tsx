@@ -47,7 +47,11 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         <div className="notice" role="alert">
           <TriangleAlert size={16} aria-hidden />
           <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
-          <button type="button" className="button" onClick={() => void forkGroup({ how: 'along' })}>
+          <button
+            type="button"
+            className="button"
+            onClick={() => void forkGroup({ how: 'follow' })}
+          >
             {t.goingOn.comeAlong}
           </button>
         </div>

@@ -8,7 +8,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
 
 export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | null }) {
@@ -22,7 +22,7 @@ export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | 
   if (!isOfUse || !runsInBackground) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });
   return (
-    <ComposerNote Icon={Plug} onClose={end}>
+    <ComposerHint Icon={Plug} onClose={end}>
       {t.alwaysOn.offer}{' '}
       <button
         type="button"
@@ -34,6 +34,6 @@ export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | 
       >
         {t.alwaysOn.explain}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }

@@ -6,7 +6,7 @@ import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ComposerNote } from '../composer/composer-note.tsx';
+import { ComposerHint } from '../composer/composer-hint.tsx';
 
 function isOffered({ app, status }: ChatState): boolean {
   if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;
@@ -22,7 +22,7 @@ export function DayAndNightOffer({ children }: { readonly children: ReactNode })
   if (!useChat(isOffered)) return children;
   const answer = (alwaysOn: boolean): void => chooseSettings({ ...settings, alwaysOn });
   return (
-    <ComposerNote Icon={Plug} onClose={() => answer(false)}>
+    <ComposerHint Icon={Plug} onClose={() => answer(false)}>
       {t.alwaysOn.forPhones}{' '}
       <button
         type="button"
@@ -32,6 +32,6 @@ export function DayAndNightOffer({ children }: { readonly children: ReactNode })
       >
         {t.alwaysOn.accept}
       </button>
-    </ComposerNote>
+    </ComposerHint>
   );
 }

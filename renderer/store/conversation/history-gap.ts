@@ -8,11 +8,11 @@ import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const held = new Set(pending.map(({ id }) => id));
   const afterPicture = new Set<PeerKey>();
-  for (const { after, author, device = author, isDetached, said } of pending) {
+  for (const { after, author, device = author, isDetached, payload } of pending) {
     if (isDetached !== true) continue;
     const isBroken = after !== null && !held.has(after ?? '');
     if (isBroken && !afterPicture.delete(device)) return true;
-    if (said.kind === 'text' && said.file?.media === 'picture') afterPicture.add(device);
+    if (payload.kind === 'text' && payload.file?.media === 'picture') afterPicture.add(device);
   }
   return false;
 }

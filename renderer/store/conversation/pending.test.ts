@@ -8,8 +8,16 @@ const idOf = (n) => `message ${n}`;
 const keyOf = (n) => `member ${n}`;
 
 function pending(n, others = {}) {
-  const said = { kind: 'text', text: `text ${n}` };
-  return { id: idOf(n), author: keyOf(n % 200), after: null, sentAt: n, n: null, said, ...others };
+  const payload = { kind: 'text', text: `text ${n}` };
+  return {
+    id: idOf(n),
+    author: keyOf(n % 200),
+    after: null,
+    sentAt: n,
+    n: null,
+    payload,
+    ...others,
+  };
 }
 
 const timesIn = ({ foldedPending }) => foldedPending.rows.map(({ sentAt }) => sentAt);
@@ -39,10 +47,10 @@ test.each([
   ['a picture’s reduced copy', [[null, PICTURE], ['lost'], [2]], false],
   ['more than a picture’s reduced copy', [[null, PICTURE], ['lost'], ['lost too']], true],
 ])('a chain of detached records that lacks %s', (_, chain, hasGap) => {
-  const detached = chain.map(([after, said], i) =>
+  const detached = chain.map(([after, payload], i) =>
     pending(i + 1, {
       ...{ author: keyOf(1), isDetached: true, after: after && idOf(after) },
-      ...(said && { said }),
+      ...(payload && { payload }),
     }),
   );
   expect(gapsIn(withPendingMessages(EMPTY_CONVERSATION, detached)).includes(true)).toBe(hasGap);
@@ -67,7 +75,7 @@ test('an arrival behind 10,000 pending messages makes the search read none of th
         return [];
       },
     };
-    return pending(i + 1, { said: { kind: 'text', text: 'hay', list } });
+    return pending(i + 1, { payload: { kind: 'text', text: 'hay', list } });
   });
   const search = (conversation, typed) => findNewHits({ conversation, status: null }, typed, 0, 50);
   const before = withPendingMessages(EMPTY_CONVERSATION, many);

@@ -165,9 +165,11 @@ export function versionsOf(
   { author, id }: MessageRow,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {
-  const texts = pending.flatMap(({ author: by, id: own, said, sentAt }): MessageVersion[] => {
-    const isEdit = said.kind === 'edit' && said.message === id && by === author;
-    return isEdit || (said.kind === 'text' && own === id) ? [{ text: said.text, sentAt }] : [];
+  const texts = pending.flatMap(({ author: by, id: own, payload, sentAt }): MessageVersion[] => {
+    const isEdit = payload.kind === 'edit' && payload.message === id && by === author;
+    return isEdit || (payload.kind === 'text' && own === id)
+      ? [{ text: payload.text, sentAt }]
+      : [];
   });
   return [...final, ...texts];
 }

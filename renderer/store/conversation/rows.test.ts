@@ -65,7 +65,7 @@ describe('system notes', () => {
 test('pending messages follow final ones, and pending deletions already apply', () => {
   const waiting = [
     waitingMessage('a', { id: 'a', n: 1 }),
-    waitingMessage('', { said: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
+    waitingMessage('', { payload: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
     waitingMessage('b', { id: 'b' }),
   ];
   const conversation = conversationIn(conversationOf(textRows(1, 2)), waiting);

@@ -25,7 +25,7 @@ import {
   INVITE,
   LIST,
   MEMBER_NAME,
-  OWN_INVITE,
+  DEVICE_INVITE,
   PICK,
   REACTION,
   REMOVAL,
@@ -102,7 +102,7 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
   switch (intent.kind) {
     case 'invite': {
       const made = { ...intent.invite, mark: new Uint8Array(INVITE_NONCE_BYTES) };
-      return unsigned(made.device === undefined ? INVITE : OWN_INVITE, encodeInvite(made));
+      return unsigned(made.device === undefined ? INVITE : DEVICE_INVITE, encodeInvite(made));
     }
     case 'revoke':
       return unsigned(REVOCATION, encodeKey(intent.invite.key));

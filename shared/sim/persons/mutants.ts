@@ -34,7 +34,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'removed-person-links': {
     file: '../record/roster-state.ts',
-    find: "if (!this.hasPersonOf(invite.maker)) return 'maker';",
+    find: "if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';",
     replace: 'if (!this.hasPersonOf(invite.maker)) return null;',
   },
   'anybody-retires': {

@@ -3,7 +3,7 @@ import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
 import { isIphoneIcon, isIphoneTab } from '../../../renderer/browser-kind.ts';
-import { HostNote } from '../../../renderer/features/shell/chat-window.tsx';
+import { HostHint } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
 import { saveDrafts } from '../../../renderer/store/before-unload.ts';
@@ -15,13 +15,13 @@ import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
-import { AddIconNote, PasteNote } from './icon-notes.tsx';
-import { InstallMenuItem, InstallNote, useInstallOffer } from './install-note.tsx';
+import { AddIconHint, PasteHint } from './icon-hints.tsx';
+import { InstallMenuItem, InstallHint, useInstallOffer } from './install-hint.tsx';
 import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
 import { PageLoading } from './page-loading.tsx';
-import { NotificationNote, NotificationPermission } from './notification-note.tsx';
+import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
-import { StorageNote } from './storage-note.tsx';
+import { StorageHint } from './storage-hint.tsx';
 import { createTapHandler } from './tapped-message.ts';
 import { PageUpdates } from './updates.ts';
 import { useIncomingShare } from './use-incoming-share.ts';
@@ -112,8 +112,8 @@ function ChatPage(props: {
   const { update } = pageTexts();
   /** One note at a time, the most urgent one. */
   const note = (): ReactElement | null => {
-    if (warnsOfStorage) return <StorageNote retention={retention} />;
-    if (isEmptyIcon) return <PasteNote worker={props.worker} />;
+    if (warnsOfStorage) return <StorageHint retention={retention} />;
+    if (isEmptyIcon) return <PasteHint worker={props.worker} />;
     if (question !== undefined) {
       const onAnswer = (isWanted: boolean): void => answer(question, isWanted);
       return (
@@ -141,7 +141,7 @@ function ChatPage(props: {
     <div className="page-chat">
       {above}
       <div className="page-app">
-        <HostNote value={offer}>
+        <HostHint value={offer}>
           <HostMenuItems value={<InstallMenuItem />}>
             <NotificationPermission onAccept={props.onNotify}>
               <LoadingScreen value={loading}>
@@ -149,7 +149,7 @@ function ChatPage(props: {
               </LoadingScreen>
             </NotificationPermission>
           </HostMenuItems>
-        </HostNote>
+        </HostHint>
       </div>
     </div>
   );
@@ -167,15 +167,15 @@ function Offer(props: {
   const install = step !== null && (
     <div className="page-install" data-asked={isExplained}>
       {isIphoneTab ? (
-        <AddIconNote isExplained={isExplained} worker={props.worker} />
+        <AddIconHint isExplained={isExplained} worker={props.worker} />
       ) : (
-        <InstallNote isExplained={isExplained} />
+        <InstallHint isExplained={isExplained} />
       )}
     </div>
   );
   // An iPhone notifies only from the Home Screen.
   if (install !== false && (isExplained || isIphoneTab)) return install;
-  return <NotificationNote onAccept={props.onNotify}>{install}</NotificationNote>;
+  return <NotificationHint onAccept={props.onNotify}>{install}</NotificationHint>;
 }
 
 function HistoryQuestion(props: {

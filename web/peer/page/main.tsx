@@ -10,7 +10,7 @@ import type { Obstacle, PageFacts } from '../messages.ts';
 import { BetterPlaceScreen } from './better-place-screen.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
-import { watchInstallPrompt } from './install-note.tsx';
+import { watchInstallPrompt } from './install-hint.tsx';
 import {
   acceptedAs,
   forgetInvitation,

@@ -144,8 +144,8 @@ export class BrowserHost {
       manager.applySettings();
       void room.evictToLimit();
     };
-    const computer = createSystemHandlers({ applySettings, manager, room, store, windowSession });
-    this.#handlers = { groups: manager, user, windowSession, computer };
+    const system = createSystemHandlers({ applySettings, manager, room, store, windowSession });
+    this.#handlers = { groups: manager, user, windowSession, system };
     const shown = this.#showFirst(facts, storage.retention);
     // An empty form must not show while an accepted invite is being used.
     windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);

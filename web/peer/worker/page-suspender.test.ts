@@ -13,8 +13,8 @@ afterEach(() => void vi.useRealTimers());
 function hiddenPage(demand: Demand) {
   const calls: string[] = [];
   const peers = {
-    rest: async () => void calls.push('rest'),
-    wake: async () => void calls.push('wake'),
+    suspend: async () => void calls.push('suspend'),
+    resume: async () => void calls.push('resume'),
   };
   const suspender = new PageSuspender({ peers, demands: () => [demand] });
   suspender.setVisible(false);
@@ -26,9 +26,9 @@ test('a page suspends after the grace, keeps no timer, and resumes at once', () 
   vi.advanceTimersByTime(GRACE_MS - 1);
   expect(calls).toEqual([]);
   vi.advanceTimersByTime(1);
-  expect([calls, vi.getTimerCount()]).toEqual([['rest'], 0]);
+  expect([calls, vi.getTimerCount()]).toEqual([['suspend'], 0]);
   suspender.setVisible(true);
-  expect([calls, vi.getTimerCount()]).toEqual([['rest', 'wake'], 0]);
+  expect([calls, vi.getTimerCount()]).toEqual([['suspend', 'resume'], 0]);
 });
 
 test('a use resumes a hidden page for another grace', () => {
@@ -36,7 +36,7 @@ test('a use resumes a hidden page for another grace', () => {
   vi.advanceTimersByTime(GRACE_MS);
   suspender.noteUse();
   vi.advanceTimersByTime(GRACE_MS);
-  expect(calls).toEqual(['rest', 'wake', 'rest']);
+  expect(calls).toEqual(['suspend', 'resume', 'suspend']);
 });
 
 test('unfinished work delays the suspension for a while, and a need for good', () => {
@@ -44,7 +44,7 @@ test('unfinished work delays the suspension for a while, and a need for good', (
   vi.advanceTimersByTime(UNFINISHED_MS_MAX - 1);
   expect(unfinished.calls).toEqual([]);
   vi.advanceTimersByTime(UNFINISHED_MS_MAX);
-  expect([unfinished.calls, needed.calls]).toEqual([['rest'], []]);
+  expect([unfinished.calls, needed.calls]).toEqual([['suspend'], []]);
 });
 
 test.each([

@@ -26,7 +26,7 @@ export function demandOf(group: GroupFacts): Demand {
 }
 
 export interface PageSuspenderOptions {
-  readonly peers: Pick<SuspendablePeers, 'rest' | 'wake'>;
+  readonly peers: Pick<SuspendablePeers, 'suspend' | 'resume'>;
   readonly demands: () => readonly Demand[];
 }
 
@@ -49,7 +49,7 @@ export class PageSuspender {
   /** Resumes the peers and restarts the grace: a hidden page may still add a file, or play the next voice message. */
   noteUse(): void {
     clearTimeout(this.#timer);
-    if (this.#isSuspended) void this.#options.peers.wake();
+    if (this.#isSuspended) void this.#options.peers.resume();
     this.#isSuspended = false;
     if (!this.#isVisible) this.#checkLater(GRACE_MS);
   }
@@ -60,7 +60,7 @@ export class PageSuspender {
       const isFinishing = demands.includes('unfinished') && unusedMs < UNFINISHED_MS_MAX;
       if (isFinishing || demands.includes('needed')) return this.#checkLater(unusedMs + GRACE_MS);
       this.#isSuspended = true;
-      void this.#options.peers.rest();
+      void this.#options.peers.suspend();
     }, GRACE_MS);
   }
 }

@@ -9,10 +9,10 @@ import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts'
 import type { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
 import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { type Answers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
+import { type Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { WantedFile } from '../messages.ts';
 
-type SystemAnswers = Answers<typeof SYSTEM_REQUESTS>;
+type SystemHandlers = Handlers<typeof SYSTEM_REQUESTS>;
 
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
@@ -28,9 +28,9 @@ const UNANSWERED = Object.fromEntries(
     name,
     () => fallback(t.errors.internal),
   ]),
-) as unknown as SystemAnswers;
+) as unknown as SystemHandlers;
 
-export function createSystemHandlers(options: SystemHandlerOptions): SystemAnswers {
+export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
   const { applySettings, manager, room, store, windowSession } = options;
   return {
     ...UNANSWERED,

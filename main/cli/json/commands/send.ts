@@ -35,7 +35,7 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.send(text, ref, { re, topic });
+    peer.messages.enqueueText(text, ref, { re, topic });
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';

@@ -11,8 +11,8 @@ const count = v.pipe(v.number(BAD_RANGE), v.safeInteger(BAD_RANGE), v.minValue(1
 
 export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    'go-on': forkCommand('alone'),
-    'come-along': forkCommand('along'),
+    'go-on': forkCommand('create'),
+    'come-along': forkCommand('follow'),
     status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
     check: fieldlessCommand(async ({ events, peer, ref }) => {
       const [findings, relays] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);

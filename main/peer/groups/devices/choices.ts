@@ -1,6 +1,6 @@
 /** The choices about a group that follow the user between devices: its mute, and its muted topics. The newest wins. Pure. */
 import * as v from 'valibot';
-import { announced, integer, topic } from '../../../../shared/ipc/schemas.ts';
+import { notificationLevel, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import { dateAfter, newer } from '../user/last-writer-wins.ts';
@@ -10,7 +10,7 @@ const time = integer(0, TIME_MAX);
 /** `at` is when the user made the choice, by that device's clock. */
 export const choicesSchema = v.object({
   mute: v.optional(
-    v.object({ announced: v.nullable(announced), mutedUntil: v.optional(time), at: time }),
+    v.object({ announced: v.nullable(notificationLevel), mutedUntil: v.optional(time), at: time }),
   ),
   topics: v.record(topic, v.object({ isMuted: v.boolean(), at: time })),
 });

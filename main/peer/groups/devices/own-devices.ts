@@ -10,7 +10,7 @@ import type {
   DevicesView,
   LinkRoute,
 } from '../../../../shared/ipc/devices.ts';
-import type { Answer, Answers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
@@ -22,14 +22,14 @@ import type { GroupOffer } from './device-note.ts';
 import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
 import type { LinkedDevices } from './linked-devices.ts';
 
-type Suspendable = Pick<SuspendablePeers, 'rest' | 'wake'>;
+type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
 /** The longest that a note delays the computer's sleep, milliseconds. */
 const NOTE_MS = 500;
 /** The least time between two notes of a page that is hidden, milliseconds. */
 const HIDDEN_MS = 15 * 60_000;
 
-export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
+export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   readonly #options: DeviceOptions;
   readonly #service: OnDemand<LinkedDevices>;
   #sentAt = 0;
@@ -163,14 +163,14 @@ export class OwnDevices implements Answers<typeof DEVICE_REQUESTS> {
   withReadMarkFlush(peers: Suspendable): Suspendable {
     let isAsleep = false;
     return {
-      rest: async () => {
+      suspend: async () => {
         isAsleep = true;
         if (this.#linked !== null) await withTimeout(this.sendReadMarks(), NOTE_MS);
-        if (isAsleep) await peers.rest();
+        if (isAsleep) await peers.suspend();
       },
-      wake: async () => {
+      resume: async () => {
         isAsleep = false;
-        await peers.wake();
+        await peers.resume();
       },
     };
   }

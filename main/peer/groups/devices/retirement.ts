@@ -74,7 +74,7 @@ export class Retirement {
     const fork = `${ref} ${status.groupId ?? ''}`;
     if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
       this.#done.add(fork);
-      await group.forkGroup({ how: 'alone' });
+      await group.forkGroup({ how: 'create' });
     }
     return due.every(({ key }) => this.#done.has(key));
   }

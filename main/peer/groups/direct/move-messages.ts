@@ -45,8 +45,8 @@ export async function ownTextsIn(
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
-  for (const { id, said } of pending) {
-    if (said.kind === 'text' && !texts.has(id)) texts.set(id, { ...said, id });
+  for (const { id, payload } of pending) {
+    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id });
   }
   const own: Text[] = [];
   for (const text of texts.values()) {

@@ -11,19 +11,19 @@ import {
   draftFile,
   type StoredDraftFile,
 } from '../../../../shared/ipc/draft-files.ts';
-import type { Answers, SYSTEM_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Handlers, SYSTEM_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 const schema = v.object(draftFile);
 
-type DraftFileAnswers = Pick<
-  Answers<typeof SYSTEM_REQUESTS>,
+type DraftFileHandlers = Pick<
+  Handlers<typeof SYSTEM_REQUESTS>,
   'addToDraftFile' | 'dropDraftFile' | 'getDraftFiles' | 'keepDraftFile' | 'readDraftFile'
 >;
 
 export function createDraftFiles(
   groups: Pick<SettingsStore, 'folderOf' | 'group' | 'groups'>,
-): DraftFileAnswers {
+): DraftFileHandlers {
   let queue: Promise<unknown> = Promise.resolve();
 
   /** Serialises requests. Returns `failed` for an unknown group, and on any disk error. */

@@ -1,7 +1,7 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { Answer, GroupArgs, MailboxAnswers } from '../../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs, MailboxHandlers } from '../../../../shared/ipc/requests.ts';
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
 import { RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
@@ -31,7 +31,7 @@ export interface GroupMailboxOptions {
   readonly changed: () => void;
 }
 
-export class GroupMailbox implements MailboxAnswers {
+export class GroupMailbox implements MailboxHandlers {
   readonly #ref: GroupRef;
   readonly #options: GroupMailboxOptions;
   /** The search for file servers that began with switching on. A later decision of the user discards it. */

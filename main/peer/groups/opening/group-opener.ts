@@ -56,7 +56,10 @@ export interface GroupOpenerOptions {
 }
 
 /** The peer events that do not affect the phase. */
-export type ContentEvent = Exclude<PeerEvent, { kind: 'closed' | 'error' | 'gone-on' | 'ready' }>;
+export type ContentEvent = Exclude<
+  PeerEvent,
+  { kind: 'closed' | 'error' | 'fork-offered' | 'ready' }
+>;
 
 export interface GroupOpenerListener {
   readonly onStarted: (peer: PeerHandle) => void;
@@ -336,14 +339,14 @@ export class GroupOpener {
       else this.#onWarning(attempt, event.error);
     } else if (event.kind === 'closed') {
       if (attempt.ready !== null && !attempt.failed) this.#becomeEnded();
-    } else if (event.kind === 'gone-on') this.#onForked(event);
+    } else if (event.kind === 'fork-offered') this.#onForked(event);
     else this.#listener.onEvent(event);
   }
 
   /** A peer that was online at the fork follows it; the user of one that returns later is asked. */
-  #onForked({ by, isHere, roots }: Extract<PeerEvent, { kind: 'gone-on' }>): void {
+  #onForked({ by, isHere, roots }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
     this.#offeredFork = roots;
-    if (isHere) void this.fork('along');
+    if (isHere) void this.fork('follow');
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 

@@ -4,7 +4,7 @@
  */
 import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
-import type { GroupArgs, MarkAnswers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs, MarkHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
 import type { GroupSettings } from '../settings-schema.ts';
@@ -18,7 +18,7 @@ export interface GroupMarksOptions {
   readonly changed: () => void;
 }
 
-export class GroupMarks implements MarkAnswers {
+export class GroupMarks implements MarkHandlers {
   readonly #ref: GroupRef;
   readonly #options: GroupMarksOptions;
 

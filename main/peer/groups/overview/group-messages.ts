@@ -57,7 +57,7 @@ export async function searchInGroup(
   // The index knows only the earlier text of a message with a pending edit.
   const edited = group
     .snapshot()
-    .pending.flatMap(({ said }) => (said.kind === 'edit' ? [said.message] : []));
+    .pending.flatMap(({ payload }) => (payload.kind === 'edit' ? [payload.message] : []));
   const [{ hits, isComplete }, editedRows] = await Promise.all([
     commands.search({ typed, before: null, limit: limit + edited.length }),
     commands.findMessages({ messages: edited }),

@@ -4,7 +4,7 @@
  */
 import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { ListedMessage, MessageListing } from '../../../../shared/ipc/overview.ts';
-import type { Answers, Args, LISTING_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Handlers, Args, LISTING_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 import type { Bookmark } from '../settings-schema.ts';
@@ -27,7 +27,7 @@ const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
   'saved-changed',
 ]);
 
-export class MessageListings implements Answers<typeof LISTING_REQUESTS> {
+export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   readonly #options: MessageListingsOptions;
   #version = 0;
   #changes = 0;

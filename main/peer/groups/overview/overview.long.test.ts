@@ -240,7 +240,7 @@ test('the search pages through archived and sleeping groups, and finds links', a
   await lake.say('no map');
   await lake.say('map 여기https://lake.example/map');
   choir.marks.archiveGroup({ isOn: true });
-  await peers.rest();
+  await peers.suspend();
   expect(await found('map', 2)).toEqual(['Lake: map 여기https://lake.example/map', 'Lake: no map']);
   const more = async (limit: number) =>
     (await session.listings.searchAllGroups({ typed: 'map', limit })).hasMore;

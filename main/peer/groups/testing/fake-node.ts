@@ -47,7 +47,7 @@ export class FakeNode {
   early: PeerEvent[] = [];
   closed = 0;
   /** The texts that the peers were asked to send, in order. */
-  readonly said: string[] = [];
+  readonly payload: string[] = [];
   /** The presence frames that were sent. */
   readonly shown: Presence[] = [];
   /** Leaving waits for this. */
@@ -97,7 +97,7 @@ export class FakeNode {
     return ok({
       messages: {
         sendMessage: (text) => {
-          this.said.push(text);
+          this.payload.push(text);
           return this.outcome;
         },
         forwardText: () => this.outcome,

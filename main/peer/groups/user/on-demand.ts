@@ -1,5 +1,5 @@
 /** A service whose code is loaded when it is first needed, so that it does not delay the start. */
-import type { Answer, Answers, Args, RequestName } from '../../../../shared/ipc/requests.ts';
+import type { Answer, Handlers, Args, RequestName } from '../../../../shared/ipc/requests.ts';
 import type { Logger } from '../../logger.ts';
 
 /** The handlers of a request table, each of which loads the service first. */
@@ -37,7 +37,7 @@ export class OnDemand<Service> {
 
 export function forward<Table extends object>(
   table: Table,
-  service: { readonly load: () => Promise<Answers<Table>> },
+  service: { readonly load: () => Promise<Handlers<Table>> },
 ): Forwarded<Table> {
   const handlers = Object.keys(table).map((name) => [
     name,

@@ -6,7 +6,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../../shared/ipc/contract.ts';
 import {
   type Answer,
-  type Answers,
+  type Handlers,
   type Args,
   type COMPOSER_REQUESTS,
   REQUESTS,
@@ -28,7 +28,7 @@ export interface ComposerStateOptions {
   readonly onEarlyChanged: () => void;
 }
 
-export class ComposerState implements Answers<typeof COMPOSER_REQUESTS> {
+export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   readonly #options: ComposerStateOptions;
   /** By {@link draftKey}. */
   readonly #drafts = new Map<string, Drafts>();

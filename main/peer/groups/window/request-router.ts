@@ -6,7 +6,7 @@ import { must } from '../../../../shared/assert.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import {
-  type Answers,
+  type Handlers,
   checkArgs,
   COMPOSER_REQUESTS,
   DEVICE_REQUESTS,
@@ -14,17 +14,17 @@ import {
   FILE_REQUESTS,
   GROUP_INFO_REQUESTS,
   GROUP_REQUESTS,
-  type GroupAnswers,
+  type GroupHandlers,
   LIST_REQUESTS,
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
-  type MailboxAnswers,
+  type MailboxHandlers,
   MARK_REQUESTS,
-  type MarkAnswers,
+  type MarkHandlers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   READ_STATE_REQUESTS,
-  type ReadStateAnswers,
+  type ReadStateHandlers,
   RECOVERY_REQUESTS,
   type RequestName,
   REQUESTS,
@@ -38,26 +38,26 @@ import type { Logger } from '../../logger.ts';
 import type { UserCommands } from '../user-commands.ts';
 
 /** A group's handlers. `commands` is null unless the group is open. */
-type AnsweringGroup = GroupAnswers & {
-  readonly readState: ReadStateAnswers;
-  readonly mailbox: MailboxAnswers;
-  readonly marks: MarkAnswers;
+type AnsweringGroup = GroupHandlers & {
+  readonly readState: ReadStateHandlers;
+  readonly mailbox: MailboxHandlers;
+  readonly marks: MarkHandlers;
   readonly commands: UserCommands | null;
 };
 
 /** The request handlers. Requests about a group are routed to that group. */
 export interface RequestHandlers {
   readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
-  readonly windowSession: Answers<typeof WINDOW_REQUESTS> & {
-    readonly composer: Answers<typeof COMPOSER_REQUESTS>;
-    readonly listings: Answers<typeof LISTING_REQUESTS>;
+  readonly windowSession: Handlers<typeof WINDOW_REQUESTS> & {
+    readonly composer: Handlers<typeof COMPOSER_REQUESTS>;
+    readonly listings: Handlers<typeof LISTING_REQUESTS>;
   };
   readonly user: {
-    readonly devices: Answers<typeof DEVICE_REQUESTS>;
-    readonly direct: Answers<typeof DIRECT_REQUESTS>;
-    readonly recovery: Answers<typeof RECOVERY_REQUESTS>;
+    readonly devices: Handlers<typeof DEVICE_REQUESTS>;
+    readonly direct: Handlers<typeof DIRECT_REQUESTS>;
+    readonly recovery: Handlers<typeof RECOVERY_REQUESTS>;
   };
-  readonly computer: Answers<typeof SYSTEM_REQUESTS>;
+  readonly system: Handlers<typeof SYSTEM_REQUESTS>;
 }
 
 /** Finds a request's handler in `Owner`, and calls it. */
@@ -71,7 +71,7 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [DIRECT_REQUESTS, to((by) => by.user.direct)],
   [RECOVERY_REQUESTS, to((by) => by.user.recovery)],
   [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
-  [SYSTEM_REQUESTS, to((by) => by.computer)],
+  [SYSTEM_REQUESTS, to((by) => by.system)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
   [MARK_REQUESTS, inGroup(to((group) => group.marks))],

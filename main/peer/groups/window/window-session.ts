@@ -19,7 +19,7 @@ import type {
   StartForm,
   StartView,
 } from '../../../../shared/ipc/contract.ts';
-import type { Answer, Answers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
@@ -99,7 +99,7 @@ function notAnInvitation(): FormError {
   return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
 }
 
-export class WindowSession implements Answers<typeof WINDOW_REQUESTS>, GroupListener {
+export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
   readonly listings: MessageListings;
   readonly #options: WindowSessionOptions;

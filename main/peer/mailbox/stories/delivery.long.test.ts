@@ -70,7 +70,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
   await visit(2, async ({ history, messages, topics }) => {
     const [photo] = history
       .pending()
-      .flatMap(({ said }) => (said.kind === 'text' && said.file ? [said.file] : []));
+      .flatMap(({ payload }) => (payload.kind === 'text' && payload.file ? [payload.file] : []));
     expect(Uint8Array.from(photo.preview)).toEqual(THUMBNAIL);
     valueOf(await topics.openTopic({ name: 'Food' }));
     valueOf(await messages.sendMessage('fine', { re: text }));
@@ -83,7 +83,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
     valueOf(await messages.deleteMessage({ message: mistake })),
   );
   await visit(2, async ({ history }) => {
-    expect(history.pending().map(({ said }) => said.kind)).toEqual(
+    expect(history.pending().map(({ payload }) => payload.kind)).toEqual(
       expect.arrayContaining(['topic', 'text', 'reaction', 'pick', 'edit', 'deletion']),
     );
   });

@@ -108,7 +108,7 @@ test('a file no longer counts as stored when both servers are down at its check'
 
 test('a fork still deletes the history that was uploaded before it', async () => {
   const { ada, world } = await oldGroup();
-  const peer = await ada.start({ fork: { kind: 'alone' } });
+  const peer = await ada.start({ fork: { kind: 'create' } });
   await until(() => expect(peer.status().established).toBe(true));
   await quit(peer);
   const parts = [...world.servers[0].blobs.keys()].slice(0, 3);

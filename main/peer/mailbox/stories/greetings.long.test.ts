@@ -90,7 +90,7 @@ test('without a quorum a greeting is pending at every member, and then final onc
 test('a greeting arrives in a fork', async () => {
   const world = await World.create();
   const [ada] = await world.threeVoters();
-  const forked = await ada.start({ fork: { kind: 'alone' } });
+  const forked = await ada.start({ fork: { kind: 'create' } });
   await until(() => expect(forked.status().established).toBe(true));
   const invite = await linkOf(forked);
   await quit(forked);

@@ -122,7 +122,7 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
 
 test('a fork is announced by mail, and those who stay ignore its entries', async () => {
   const [ada, ben] = await (await World.create()).threeVoters();
-  const forker = await ada.start({ fork: { kind: 'alone' } });
+  const forker = await ada.start({ fork: { kind: 'create' } });
   valueOf(await forker.messages.sendMessage('in the fork'));
   await until(async () => expect(await finalTexts(forker)).toEqual(['in the fork']));
   const { commit, key } = forker.status();
@@ -131,7 +131,7 @@ test('a fork is announced by mail, and those who stay ignore its entries', async
   const peer = await ben.start();
   await until(() =>
     expect(ben.events).toContainEqual(
-      expect.objectContaining({ kind: 'gone-on', by: key, isHere: false }),
+      expect.objectContaining({ kind: 'fork-offered', by: key, isHere: false }),
     ),
   );
   expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);
@@ -151,7 +151,7 @@ test('a peer that joined by mail under a voter’s id cannot fork with that id',
   const { groupId } = peer.status();
   await peer.leave();
 
-  peer = await twin.start({ fork: { kind: 'alone' } });
+  peer = await twin.start({ fork: { kind: 'create' } });
   expect(peer.status().groupId).toBe(groupId);
   expect(JSON.stringify(twin.events)).toContain('the id 2 belongs to another member');
 });

@@ -14,7 +14,7 @@ import {
 import { displayNamesOf } from '../../../../shared/names.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts';
-import { OWN_INVITE, RETIREMENT } from '../../../../shared/record/record.ts';
+import { DEVICE_INVITE, RETIREMENT } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Identity } from '../../keys/identity.ts';
@@ -93,7 +93,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, ticket } = this.#create({ device, until, uses });
-    if (!(await outbox.sendSilently(OWN_INVITE, encodeInvite(made)))) return err(NOT_READY);
+    if (!(await outbox.sendSilently(DEVICE_INVITE, encodeInvite(made)))) return err(NOT_READY);
     const [invite, link] = [group.roster?.invites.get(made.key), membership.linkWith(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.describe(invite), link });

@@ -35,7 +35,7 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
   expect((await ada.peer.membership.removeMember({ who: ben.peer.status().key })).ok).toBe(false);
 
   await Promise.all([ada.peer.close(), ben.peer.close()]);
-  const { peer } = await startPeer(1, { data: ben.data, fork: { kind: 'alone' } });
+  const { peer } = await startPeer(1, { data: ben.data, fork: { kind: 'create' } });
   await finalAt(peer, peer.messages.sendMessage('alone'));
   expect(peer.status().members.some(({ admin }) => admin)).toBe(false);
 });

@@ -1,5 +1,5 @@
 /** Commands on existing lists (polls, tasks, queues), and their results for a headless peer, which has no view. */
-import type { ListAnswers } from '../../../../shared/ipc/requests.ts';
+import type { ListHandlers } from '../../../../shared/ipc/requests.ts';
 import {
   type MessageId,
   type PersonKey,
@@ -27,7 +27,7 @@ import {
   HIDING,
   LIST,
   OPTION,
-  OWN_DELETION,
+  DEVICE_DELETION,
   PICK,
   REMOVAL,
 } from '../../../../shared/record/record.ts';
@@ -71,9 +71,9 @@ const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
  * Record types that remove a list. They are tracked only while pending; afterwards the log and the roster have the
  * answer.
  */
-const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING, OWN_DELETION]);
+const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
-export class ListCommands implements ListAnswers {
+export class ListCommands implements ListHandlers {
   readonly #deps: ListCommandsDeps;
   /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
   readonly #added = new Map<MessageId, number>();

@@ -1,6 +1,6 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
-import type { MembershipAnswers } from '../../../../shared/ipc/requests.ts';
+import type { MembershipHandlers } from '../../../../shared/ipc/requests.ts';
 import { admitsByMail } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
@@ -74,7 +74,7 @@ interface Removal {
 }
 
 /** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
-export class MembershipCommands implements MembershipAnswers {
+export class MembershipCommands implements MembershipHandlers {
   readonly #deps: MembershipCommandsDeps;
 
   constructor(deps: MembershipCommandsDeps) {

@@ -5,7 +5,7 @@
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
-import type { MessageAnswers } from '../../../../shared/ipc/requests.ts';
+import type { MessageHandlers } from '../../../../shared/ipc/requests.ts';
 import {
   BODY_BYTES_MAX,
   type Hiding,
@@ -100,7 +100,7 @@ interface Named {
 }
 
 /** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
-export class MessageCommands implements MessageAnswers {
+export class MessageCommands implements MessageHandlers {
   readonly #deps: MessageCommandsDeps;
 
   constructor(deps: MessageCommandsDeps) {
@@ -108,15 +108,15 @@ export class MessageCommands implements MessageAnswers {
   }
 
   /** Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names. */
-  send(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
-    const record = this.#inTopic(this.#encodeText(text, re), topic);
+  enqueueText(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
+    const record = this.#enqueueFilingFor(this.#encodeText(text, re), topic);
     if (record.ok) this.#deps.outbox.enqueue(record.value, { ref, settle: null });
     else this.#deps.lifecycle.emit({ kind: 'error', error: record.error, ref });
   }
 
-  /** Like {@link send}, but resolves once the message is durable, or with the refusal. */
+  /** Like {@link enqueueText}, but resolves once the message is durable, or with the refusal. */
   sendMessage(text: string, { re, topic }: MessageContext = {}): Promise<SendOutcome> {
-    return this.#send(this.#inTopic(this.#encodeText(text, re), topic));
+    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, re), topic));
   }
 
   /** Sends a list; the text is its question. */
@@ -124,7 +124,7 @@ export class MessageCommands implements MessageAnswers {
     { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    return this.#send(this.#inTopic(this.#withList(text, list), topic), ref);
+    return this.#send(this.#enqueueFilingFor(this.#withList(text, list), topic), ref);
   }
 
   #withList(text: string, list: NewList): Content {
@@ -135,7 +135,7 @@ export class MessageCommands implements MessageAnswers {
   }
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
-  #inTopic(record: Content, topic: MessageContext['topic']): Content {
+  #enqueueFilingFor(record: Content, topic: MessageContext['topic']): Content {
     const filed = record.ok ? this.#deps.topics.enqueueFiling(topic) : record;
     return filed.ok ? record : filed;
   }
@@ -148,7 +148,7 @@ export class MessageCommands implements MessageAnswers {
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
-    const record = this.#inTopic(this.#withFile(file, caption), caption.topic);
+    const record = this.#enqueueFilingFor(this.#withFile(file, caption), caption.topic);
     if (!record.ok) await this.#deps.files.dropUnsent(file.digest);
     const sent = await this.#send(record, ref);
     if (sent.ok && caption.reduced !== undefined)

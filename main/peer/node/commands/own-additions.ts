@@ -17,7 +17,7 @@ import {
   DELETION,
   deletionOf,
   isAddition,
-  OWN_DELETION,
+  DEVICE_DELETION,
 } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
@@ -85,8 +85,8 @@ export class OwnAdditions {
     if (!deletion.ok) return deletion;
     const pending = history
       .pending()
-      .flatMap(({ author: person, device = person, id, said }) =>
-        ADDITIONS.has(said.kind) && 'message' in said && said.message === message
+      .flatMap(({ author: person, device = person, id, payload }) =>
+        ADDITIONS.has(payload.kind) && 'message' in payload && payload.message === message
           ? [[id, device] as const]
           : [],
       );
@@ -121,7 +121,7 @@ export class OwnAdditions {
       );
     }
     return ok({
-      type: OWN_DELETION,
+      type: DEVICE_DELETION,
       content: encodeDeviceDeletion({ message, by: group.self, path }),
     });
   }

@@ -1,5 +1,5 @@
 /** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
-import type { TopicAnswers } from '../../../../shared/ipc/requests.ts';
+import type { TopicHandlers } from '../../../../shared/ipc/requests.ts';
 import type {
   MessageId,
   PeerError,
@@ -47,7 +47,7 @@ const NAME_TAKEN: Rejection = {
 };
 const CLOSED: Rejection = { message: 'that topic is closed', reason: 'topic-closed' };
 
-export class TopicCommands implements TopicAnswers {
+export class TopicCommands implements TopicHandlers {
   readonly #deps: TopicCommandsDeps;
   /** Topics whose opening records are not durable yet. */
   readonly #opening = new Map<TopicId, Promise<SendOutcome>>();

@@ -104,8 +104,8 @@ export function isNoBrowsers({ code, evidence }: Refusal): boolean {
 }
 
 const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
-  false: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
-  maker: {
+  invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
+  'inviter-removed': {
     code: 'NOT_INVITED',
     message: 'an admin has removed the member who made the invite',
   },

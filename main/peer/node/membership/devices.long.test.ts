@@ -7,7 +7,7 @@ import { DEVICE_LINK_AS_INVITE } from '../../../../shared/invites/link.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeDeviceDeletion } from '../../../../shared/record/device-deletion.ts';
 import { encodeAdmission } from '../../../../shared/record/membership.ts';
-import { ADMISSION, OWN_DELETION } from '../../../../shared/record/record.ts';
+import { ADMISSION, DEVICE_DELETION } from '../../../../shared/record/record.ts';
 import { identityFromPrivateKey } from '../../keys/identity.ts';
 import {
   admissionFor,
@@ -126,7 +126,7 @@ test('a member who has seen a used device link erases nothing with it', async ()
   const outbox = await outboxOf((await startPeer(1, { data: before.data })).peer);
   await finalAt(
     ada.peer,
-    outbox.send(OWN_DELETION, encodeDeviceDeletion({ message, by: identity.publicKey, path })),
+    outbox.send(DEVICE_DELETION, encodeDeviceDeletion({ message, by: identity.publicKey, path })),
   );
   await finalAt(ada.peer, ada.peer.messages.sendMessage('a later write'));
   expect(await ada.peer.history.isErased(message)).toBe(false);

@@ -49,7 +49,7 @@ export class ForkOffers {
     this.consider();
   }
 
-  /** Emits `gone-on` at most once for each member's fork. */
+  /** Emits `fork-offered` at most once for each member's fork. */
   consider(): void {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
@@ -63,6 +63,11 @@ export class ForkOffers {
     this.#offer = null;
     if (reaction === 'forget') return;
     this.#reported.add(by);
-    this.#deps.lifecycle.emit({ kind: 'gone-on', by, isHere: reaction === 'come-along', roots });
+    this.#deps.lifecycle.emit({
+      kind: 'fork-offered',
+      by,
+      isHere: reaction === 'come-along',
+      roots,
+    });
   }
 }

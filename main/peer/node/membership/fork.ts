@@ -32,16 +32,16 @@ import { wallNow } from '../../clock.ts';
 
 export type ForkRequest =
   /** Start a fork. */
-  | { readonly kind: 'alone' }
+  | { readonly kind: 'create' }
   /** Follow a fork, whose `roots` one of its members has sent. */
-  | { readonly kind: 'along'; readonly roots: Uint8Array };
+  | { readonly kind: 'follow'; readonly roots: Uint8Array };
 
 /** Null if the user wants to follow a fork, and no member has offered one. */
 export function forkDecisionOf(
   how: ForkRequest['kind'],
   shown: Uint8Array | null,
 ): ForkRequest | null {
-  if (how === 'alone') return { kind: how };
+  if (how === 'create') return { kind: how };
   return shown === null ? null : { kind: how, roots: shown };
 }
 
@@ -54,7 +54,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   }
   const present = groupOf(roots);
   const next =
-    how.kind === 'alone'
+    how.kind === 'create'
       ? forkAt(present, durable, metadata.privateKey)
       : followedFork(present, how.roots);
   if (!next.ok) return next;
@@ -68,11 +68,11 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail has met nobody who could refuse its id.
   const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
-  if (how.kind === 'alone' && isIdTaken) {
+  if (how.kind === 'create' && isIdTaken) {
     return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
   }
   const first =
-    how.kind === 'alone' && hash !== null
+    how.kind === 'create' && hash !== null
       ? [
           firstVoterSet(
             { id: metadata.selfId, key: self, name: metadata.name, address: '' },
@@ -97,7 +97,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   ];
   await store.saveFork({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
-  if (how.kind === 'alone' && metadata.stale)
+  if (how.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
 }

@@ -171,7 +171,7 @@ export class GroupState {
   }
 
   /**
-   * The devices whose message an `OWN_DELETION` erases; empty for another record, and unless the roster agrees. The proof
+   * The devices whose message a `DEVICE_DELETION` erases; empty for another record, and unless the roster agrees. The proof
    * alone stays valid after a retirement, and anybody who has seen a used device link can make one.
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {

@@ -13,7 +13,7 @@ export interface LearnersDeps {
   readonly group: GroupState;
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
-  readonly members: Pick<Members, 'connected' | 'hasSaidLearner'>;
+  readonly members: Pick<Members, 'connected' | 'hasAnnouncedLearner'>;
   readonly network: Pick<PeerNetwork, 'connections' | 'member'>;
   readonly outbox: Outbox;
 }
@@ -34,7 +34,7 @@ export class Learners {
     this.#recordSelf();
     const { group, members, network } = this.#deps;
     for (const [id, key] of members.connected) {
-      const refusal = members.hasSaidLearner(key) ? group.refusalForLearner(key) : null;
+      const refusal = members.hasAnnouncedLearner(key) ? group.refusalForLearner(key) : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
     }
   }

@@ -88,13 +88,13 @@ export class Members {
     return this.#profile.departed;
   }
 
-  hasSaidLearner(key: PeerKey): boolean {
+  hasAnnouncedLearner(key: PeerKey): boolean {
     return this.#saidLearner.has(key);
   }
 
   /** Whether the log, or else the member's HELLO, says that the member is a learner. */
   isLearner(key: PeerKey): boolean {
-    return this.hasSaidLearner(key) || this.#deps.group.learners.has(key);
+    return this.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
   /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */

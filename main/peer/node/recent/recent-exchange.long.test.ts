@@ -11,7 +11,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
   await finalAt(ada, ada.messages.nameGroup({ name: 'Our choir' }));
   valueOf(await ada.topics.openTopic(topic));
   for (let i = 0; i < FAR_BEHIND + 400; i++)
-    ada.messages.send(i < FAR_BEHIND ? 'x'.repeat(4_000) : 'y', null);
+    ada.messages.enqueueText(i < FAR_BEHIND ? 'x'.repeat(4_000) : 'y', null);
   const newest = valueOf(await ada.messages.sendMessage('The newest'));
   await finalAt(ada, ada.messages.hideMessage({ message: newest, isHidden: true }));
   const isNewest = ({ message }) => message?.id === newest;
@@ -26,7 +26,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
   expect(seen.finals).toBeLessThan(FAR_BEHIND / 2);
   const detached = ben.events
     .filter(({ message }) => message?.isDetached)
-    .map(({ message }) => message.said);
+    .map(({ message }) => message.payload);
   expect(detached.length).toBeLessThan(400);
   expect(detached.findIndex(({ kind }) => kind === 'hiding')).toBeGreaterThan(-1);
   expect(detached.at(-1)).toEqual({ kind: 'text', text: 'The newest' });

@@ -4,14 +4,14 @@ import { finalAt, linkOf, startPeer, until } from '../testing/peers.ts';
 
 test('a peer whose catch-up is held has the newest messages and can write, and loads the rest once allowed', async () => {
   const { peer: ada } = await startPeer(2, { name: 'Ada' });
-  for (let i = 0; i < FAR_BEHIND + 400; i++) ada.messages.send('y', null);
+  for (let i = 0; i < FAR_BEHIND + 400; i++) ada.messages.enqueueText('y', null);
   await finalAt(ada, ada.messages.sendMessage('The newest'));
   const [consent, asked] = [Promise.withResolvers(), []];
   const holdCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
   const invite = await linkOf(ada);
   const { peer: mia } = await startPeer(1, { invite, learner: true, holdCatchUp });
   await until(() =>
-    expect(mia.history.pending().map(({ said }) => said.text)).toContain('The newest'),
+    expect(mia.history.pending().map(({ payload }) => payload.text)).toContain('The newest'),
   );
   await finalAt(ada, mia.messages.sendMessage('Hello'));
   expect([mia.status().commit, asked.length]).toEqual([0, 1]);

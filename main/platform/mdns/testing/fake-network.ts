@@ -6,7 +6,7 @@ import type { MulticastSocket, MulticastListener } from '../mdns-socket.ts';
 
 export class FakeMulticastNetwork {
   /** All datagrams that were sent here, with their senders. */
-  readonly said: { readonly datagram: Uint8Array; readonly from: string }[] = [];
+  readonly payload: { readonly datagram: Uint8Array; readonly from: string }[] = [];
   readonly #listeners = new Map<string, MulticastListener>();
   /** The network that all hosts have moved to. */
   #next: FakeMulticastNetwork | null = null;
@@ -28,7 +28,7 @@ export class FakeMulticastNetwork {
       this.#next.say(datagram, from);
       return;
     }
-    this.said.push({ datagram, from });
+    this.payload.push({ datagram, from });
     queueMicrotask(() => {
       for (const [host, { received: heard }] of this.#listeners)
         if (host !== from) heard(datagram, from);

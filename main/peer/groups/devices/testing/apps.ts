@@ -159,8 +159,8 @@ export class TestApp {
 
   texts(name: string): readonly string[] {
     const { conversation, pending } = this.group(name).snapshot();
-    const said = [...conversation.rows, ...pending.map((message) => message.said)];
-    return said.flatMap((one) => (one.kind === 'text' ? [one.text] : []));
+    const payload = [...conversation.rows, ...pending.map((message) => message.payload)];
+    return payload.flatMap((one) => (one.kind === 'text' ? [one.text] : []));
   }
 
   async startGroup(groupName: string, id: number | null = null): Promise<void> {

@@ -236,7 +236,9 @@ export async function finalTexts(peer: Peer): Promise<readonly string[]> {
 }
 
 export function pendingTexts(peer: Peer): readonly string[] {
-  return peer.history.pending().flatMap(({ said }) => (said.kind === 'text' ? [said.text] : []));
+  return peer.history
+    .pending()
+    .flatMap(({ payload }) => (payload.kind === 'text' ? [payload.text] : []));
 }
 
 /** The contents of the envelopes that these keys open, as Latin-1. */

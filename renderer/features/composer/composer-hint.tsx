@@ -2,9 +2,9 @@
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import './composer-note.css';
+import './composer-hint.css';
 
-export function ComposerNote(props: {
+export function ComposerHint(props: {
   readonly Icon: LucideIcon;
   readonly onClose: () => void;
   /** A button beside the text. */
@@ -13,11 +13,11 @@ export function ComposerNote(props: {
 }) {
   const { action, Icon } = props;
   return (
-    <div className="composer-note" role="status">
+    <div className="composer-hint" role="status">
       <Icon size={16} aria-hidden />
       <p>{props.children}</p>
       {action !== undefined && (
-        <button type="button" className="quiet-button composer-note-action" onClick={action.run}>
+        <button type="button" className="quiet-button composer-hint-action" onClick={action.run}>
           {action.words}
         </button>
       )}

@@ -1,7 +1,7 @@
 /** The offer to switch notifications on, or why they do not work. Declining sets them to off; the menu and the settings keep the offer. */
 import { Bell } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { ringReachOf } from '../../../shared/push/reach.ts';
@@ -29,7 +29,7 @@ export function NotificationPermission({ children, onAccept }: Props) {
 }
 
 /** `children` is the note that waits until this one is answered. */
-export function NotificationNote({ children, onAccept }: Props) {
+export function NotificationHint({ children, onAccept }: Props) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
@@ -69,9 +69,9 @@ export function NotificationNote({ children, onAccept }: Props) {
   };
   const action = state === 'unasked' ? { words: words.accept, run: accept } : undefined;
   return (
-    <ComposerNote Icon={Bell} action={action} onClose={close}>
+    <ComposerHint Icon={Bell} action={action} onClose={close}>
       {text}
       {isLimited && <small className="page-note-limit"> {words.limits[reach]}</small>}
-    </ComposerNote>
+    </ComposerHint>
   );
 }

@@ -1,13 +1,13 @@
 /**
  * The offer to put the page on the Home Screen: a note after the user's first message, until they answer it or leave the chat,
- * and an item in the conversation's menu. An iPhone has icon-notes.tsx in place of this note.
+ * and an item in the conversation's menu. An iPhone has icon-hints.tsx in place of this hint.
  */
 import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
 import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { isIphoneIcon, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
-import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
@@ -77,7 +77,7 @@ export function useInstallOffer(): 'unasked' | 'explained' | null {
   return isDue || step === 'explained' ? step : null;
 }
 
-export function InstallNote({ isExplained }: { readonly isExplained: boolean }) {
+export function InstallHint({ isExplained }: { readonly isExplained: boolean }) {
   const { accept, byHand, offer } = pageTexts().install;
   const selected = useChat(({ app }) => app.selected);
   const box = useRef<HTMLDivElement>(null);
@@ -94,9 +94,9 @@ export function InstallNote({ isExplained }: { readonly isExplained: boolean }) 
   const action = isExplained ? undefined : { words: accept, run: install };
   return (
     <div ref={box}>
-      <ComposerNote Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
+      <ComposerHint Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
         {isExplained ? byHand : offer}
-      </ComposerNote>
+      </ComposerHint>
     </div>
   );
 }

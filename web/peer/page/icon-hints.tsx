@@ -1,28 +1,28 @@
 /** On an iPhone the Home Screen app becomes another device of the user: Safari's tab copies device links, and the app pastes them. */
 import { SquarePlus } from 'lucide-react';
 import { useState } from 'react';
-import { ComposerNote } from '../../../renderer/features/composer/composer-note.tsx';
+import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import { closeInstallOffer, install } from './install-note.tsx';
+import { closeInstallOffer, install } from './install-hint.tsx';
 import type { WorkerClient } from './worker-client.ts';
 
-export function AddIconNote(props: {
+export function AddIconHint(props: {
   readonly isExplained: boolean;
   readonly worker: WorkerClient;
 }) {
   const { hint, how } = pageTexts().icon;
   if (props.isExplained) return <AddIconSteps worker={props.worker} />;
   return (
-    <ComposerNote
+    <ComposerHint
       Icon={SquarePlus}
       action={{ words: how, run: install }}
       onClose={closeInstallOffer}
     >
       {hint}
-    </ComposerNote>
+    </ComposerHint>
   );
 }
 
@@ -64,7 +64,7 @@ function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
 }
 
 /** The paste prompt of a Home Screen app that has no groups yet. It also accepts an invite link. */
-export function PasteNote({ worker }: { readonly worker: WorkerClient }) {
+export function PasteHint({ worker }: { readonly worker: WorkerClient }) {
   const [hasFailed, setFailed] = useState(false);
   const { action, nothing, offer } = pageTexts().icon.paste;
   async function paste(): Promise<void> {

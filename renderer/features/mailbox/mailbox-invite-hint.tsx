@@ -12,7 +12,7 @@ import {
 import './mailbox.css';
 
 /** `failure`: why the attempt that came with the answer “Somewhere else” failed; otherwise empty. */
-export function MailboxInviteNote({ failure }: { readonly failure: string }) {
+export function MailboxInviteHint({ failure }: { readonly failure: string }) {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);

@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { namesWithOlderApps } from '../../store/group-info.ts';
 import { useChat } from '../../store/store-context.tsx';
 
-export function OlderAppsNote() {
+export function OlderAppsHint() {
   const status = useChat((state) => state.status);
   const names = status === null ? [] : namesWithOlderApps(status);
   return names.length === 0 ? null : <p className="dialog-note">{t.groupInfo.olderApps(names)}</p>;

@@ -3,7 +3,7 @@ import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
 
-export function StorageNote({ retention }: { readonly retention: Retention }) {
+export function StorageHint({ retention }: { readonly retention: Retention }) {
   const { homeScreenFirst, keepsLittle, link } = pageTexts();
   const isLittle = retention === 'membership';
   // On plain http every browser keeps little.

@@ -7,7 +7,7 @@ import { ChatProvider } from '../../../renderer/store/store-context.tsx';
 import { createFakeBridge } from '../../../renderer/testing/fake-bridge.ts';
 import { snapshot, status } from '../../../renderer/testing/samples.ts';
 import { english } from '../i18n/en.ts';
-import { NotificationNote } from './notification-note.tsx';
+import { NotificationHint } from './notification-hint.tsx';
 import * as notifications from './notifications.ts';
 
 const FORWARDER = 'https://forwarder.invalid';
@@ -38,7 +38,7 @@ test.each([
   onTestFinished(chat.close);
   render(
     <ChatProvider chat={chat}>
-      <NotificationNote onAccept={() => setState('on', true)}>{null}</NotificationNote>
+      <NotificationHint onAccept={() => setState('on', true)}>{null}</NotificationHint>
     </ChatProvider>,
   );
   const { offer, on } = group === 'joining' ? joining : usual;

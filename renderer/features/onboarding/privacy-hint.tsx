@@ -1,8 +1,8 @@
 /** Tells a new user who can read their messages and, when expanded, who can learn about their computer. */
 import { t } from '../../../shared/i18n/texts.ts';
-import './privacy-note.css';
+import './privacy-hint.css';
 
-export function PrivacyNote({ words }: { readonly words: string }) {
+export function PrivacyHint({ words }: { readonly words: string }) {
   return (
     <div className="field-hint who-sees-what">
       <p>{t.invitation.private}</p>
