@@ -34,8 +34,6 @@ settings = WebKit2.Settings(
     user_agent=USER_AGENT,
     enable_media_stream=True,
     enable_mock_capture_devices=True,
-    # A page that a test leaves must end, as in a closed tab.
-    enable_page_cache=False,
     enable_write_console_messages_to_stdout=True,
 )
 view = WebKit2.WebView(web_context=context, settings=settings, user_content_manager=scripts, is_controlled_by_automation=True)

@@ -155,6 +155,8 @@ async function start(): Promise<void> {
   else onLost();
 }
 
+// In WebKit's back-forward cache, a frozen worker would keep the storage from the next page.
+window.addEventListener('pagehide', ({ persisted }) => persisted && worker?.terminate());
 // A page from the back-forward cache has missed whatever other tabs did meanwhile.
 window.addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 // Otherwise old-browser.ts speaks.

@@ -28,11 +28,15 @@ function takeWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
       isHeld = lock !== null;
       if (!isHeld) return null;
       resolve(true);
-      return new Promise(() => undefined);
+      // WebKit keeps the locks of a page in its back-forward cache.
+      return new Promise((release) =>
+        addEventListener('pagehide', ({ persisted }) => persisted && release()),
+      );
     };
     const take = async (): Promise<void> => {
       await navigator.locks.request(NAME, steals ? { steal: true } : { ifAvailable: true }, hold);
-      await navigator.locks.request(NAME, { signal: AbortSignal.timeout(WAIT_MS) }, hold);
+      if (!isHeld)
+        await navigator.locks.request(NAME, { signal: AbortSignal.timeout(WAIT_MS) }, hold);
     };
     take().catch((error: Error) => {
       if (isHeld) onLost();
