@@ -129,7 +129,7 @@ function hashesAt(phone, messages) {
   }, messages);
 }
 
-/** Sends a photo, a voice message and a PDF, and closes the page once nothing waits to be posted. */
+/** Sends a photo, a voice message and a PDF, and closes the page once each has its tick. */
 async function leaveFiles(phone, throttle) {
   const ticked = () =>
     phone.evaluate(() =>
@@ -161,12 +161,6 @@ async function leaveFiles(phone, throttle) {
     createHash('sha256').update(pdf).digest('base64'),
   ]);
   await phone.saveScreenshot('2-sent');
-  const unposted = () =>
-    phone.evaluate(async () => {
-      const { selected: group } = await window.lockstep.getApp({});
-      return (await window.lockstep.getSnapshot({ group })).status.mailbox.unposted;
-    });
-  await expect.poll(unposted).toBe(0);
   await phone.close();
   return { hashes, messages };
 }

@@ -68,10 +68,11 @@ export class FileSender {
     const receivedBy = keys.filter((key) => this.#has(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#isAble(key));
     const copies = this.#copiesOf(file);
-    const isDue = this.#isLacked(file, this.#absent) && copies < uploader.copiesNeeded;
+    const isShort = copies < uploader.copiesNeeded;
+    const isDue = this.#isLacked(file, this.#absent) && (isShort || !this.#hasPointerLeft(file));
     if (!isDue)
       return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
-    if (this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
+    if (isShort && this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
     const served = this.#uploadOf(file)?.served ?? {};
     const bytes = roster.fileServers
       .map((server) => Math.min(file.size, (served[server] ?? 0) * FILE_CHUNK_BYTES))
@@ -199,6 +200,15 @@ export class FileSender {
     return [file.author, self].some((first) =>
       directory.pointersTo(file.message, first).some((one) => one.parts.join() === parts),
     );
+  }
+
+  /** Until its pointer is on a relay or with another member, no device can find a blob. */
+  #hasPointerLeft({ message }: SentFile): boolean {
+    const { directory, self, state } = this.#deps;
+    const id = directory.pointersTo(message, self)[0]?.record.id;
+    if (id === undefined) return false;
+    const isOnlyHere = state.data.own.some((one) => one.id === id && one.deliveredTo.length === 0);
+    return !isOnlyHere || state.data.deposits.some(({ ids }) => ids.includes(id));
   }
 
   async #upload(file: SentFile, wantedAt: number): Promise<boolean> {

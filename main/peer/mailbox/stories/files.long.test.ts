@@ -18,7 +18,7 @@ test('a file arrives without a quorum, its sender learns who has it, and its del
   expect(peer.files.stateOf(message)?.isUndelivered).toBe(true);
   await expectMail(peer, message, { kind: 'stored', copies: 2, awaitedBy: { length: 2 } });
   expect(peer.files.undelivered).toBe(0);
-  await quit(peer);
+  await peer.close();
   for (const { blobs } of world.servers) {
     expect([...blobs.values()].map(({ length }) => length)).toEqual([129 * 1024]);
     expect(Buffer.concat([...blobs.values()]).includes(FORM.subarray(0, 16))).toBe(false);
