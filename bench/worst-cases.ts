@@ -18,7 +18,14 @@ import { messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
 import { GroupProfile } from '../shared/record/group-profile.ts';
-import { DELETION, deletionOf, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record.ts';
+import {
+  DELETION,
+  encodeDeletion,
+  DEPARTURE,
+  EDIT,
+  REACTION,
+  TEXT,
+} from '../shared/record/record.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
 import { EMPTY_VIEW, foldEntries, NOTHING_DECIDED } from '../shared/view/fold.ts';
@@ -65,7 +72,7 @@ const deletedEdits: Case = (size) => {
   const changes = times(size, () => {
     const edit = write(EDIT, encodeEdit({ message: text.id, text: 'a slip' }));
     const reaction = encodeReaction({ message: text.id, emoji: '🛶', isOn: true });
-    return [edit, write(DELETION, deletionOf(edit.id)), write(REACTION, reaction)];
+    return [edit, write(DELETION, encodeDeletion(edit.id)), write(REACTION, reaction)];
   });
   const log = story([1], text, ...changes.flat());
   let applied = 0;

@@ -10,7 +10,7 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
 import {
   DELETION,
-  deletionOf,
+  encodeDeletion,
   FILING,
   GROUP_NAME,
   REFERRING_TEXT,
@@ -398,7 +398,7 @@ test('a reply that is deleted during the lookup of its parent does not notify', 
   node.finalise([
     entryAt(1),
     entryAt(2, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
-    entryAt(3, { ...ben, body: unsigned(DELETION, deletionOf(id)) }),
+    entryAt(3, { ...ben, body: unsigned(DELETION, encodeDeletion(id)) }),
     entryAt(4, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
   ]);
   await vi.waitFor(() => expect(news).toMatchObject([{ message: entryAt(4).id }]));

@@ -84,7 +84,7 @@ export function createSystemHandlers(
       if (saved !== null) shell.showItemInFolder(saved);
       return null;
     },
-    watchProtocol: ({ group, message }) => {
+    openInspector: ({ group, message }) => {
       inspectors.inspect(group, message);
       return null;
     },

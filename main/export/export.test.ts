@@ -16,7 +16,7 @@ import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
 import {
   DELETION,
-  deletionOf,
+  encodeDeletion,
   EDIT,
   LIST,
   MEMBER_NAME,
@@ -62,7 +62,7 @@ const honest = [
     body: encodeVoters(members),
   },
   typo,
-  ada.write(DELETION, deletionOf(typo.id)),
+  ada.write(DELETION, encodeDeletion(typo.id)),
   ada.write(TEXT, Buffer.from('Who is coming? 🛶')),
   ben.write(TEXT, Buffer.from('I am.')),
 ] as const;

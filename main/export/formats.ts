@@ -7,12 +7,12 @@ import { webPageOf } from './web-page.ts';
 
 interface ExportFormatWriter {
   /** The file extension. */
-  readonly ending: string;
+  readonly extension: string;
   readonly write: (source: ExportSource) => AsyncIterable<string | Uint8Array>;
 }
 
 export const EXPORT_FORMATS: Readonly<Record<ExportFormat, ExportFormatWriter>> = {
-  page: { ending: 'html', write: webPageOf },
-  text: { ending: 'txt', write: plainTextOf },
-  json: { ending: 'json', write: jsonExportOf },
+  page: { extension: 'html', write: webPageOf },
+  text: { extension: 'txt', write: plainTextOf },
+  json: { extension: 'json', write: jsonExportOf },
 };

@@ -144,7 +144,7 @@ export class HistoryChecker {
     { message, text }: { readonly message: string; readonly text: string },
   ): string {
     this.#deleted.set(message, text);
-    const ref = deletionOf(message);
+    const ref = encodeDeletion(message);
     this.sent(peer, ref);
     return ref;
   }
@@ -336,7 +336,7 @@ export class HistoryChecker {
 
   /** True if this still has a text although its deletion is final. */
   hasDeletedText({ message, text }: ObservedFinal): boolean {
-    const deletions = this.#sent.get(deletionOf(message)) ?? [];
+    const deletions = this.#sent.get(encodeDeletion(message)) ?? [];
     return text !== null && deletions.some(({ isFinal }) => isFinal);
   }
 
@@ -371,7 +371,7 @@ export class HistoryChecker {
 
   #onFinalMessage(entry: ObservedFinal, fault: (what: string) => void): void {
     const { deletes, message } = entry;
-    const unsaid = deletes === undefined ? this.#deleted.get(message) : deletionOf(deletes);
+    const unsaid = deletes === undefined ? this.#deleted.get(message) : encodeDeletion(deletes);
     const text = entry.picks === undefined ? (entry.text ?? unsaid ?? '') : PICK_REF;
     const author = this.#peers.get(entry.author);
     const same = (this.#sent.get(text) ?? []).filter(({ peer }) => peer === author);
@@ -410,7 +410,7 @@ export class HistoryChecker {
 }
 
 /** The key that stands in for the text of a deletion. */
-function deletionOf(message: string): string {
+function encodeDeletion(message: string): string {
   return `delete ${message}`;
 }
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { CodePart, partsOf } from './grammars.ts';
 
 /** Longer code is not highlighted: it is untrusted input and must not block the UI. UTF-16 units. */
-const COLOURED_MAX = 20_000;
+const HIGHLIGHT_LENGTH_MAX = 20_000;
 
 interface Highlighter {
   readonly partsOf: typeof partsOf;
@@ -23,7 +23,7 @@ export function Code(props: {
   const highlighter = useHighlighter(name !== null);
   const parts = useMemo(
     () =>
-      highlighter === null || name === null || text.length > COLOURED_MAX
+      highlighter === null || name === null || text.length > HIGHLIGHT_LENGTH_MAX
         ? null
         : highlighter.partsOf(text, name),
     [highlighter, name, text],

@@ -42,7 +42,7 @@ export function sanitiseFileName(name: string): string {
   const clean = name.replaceAll(new RegExp(FORBIDDEN, 'gu'), '').trim();
   if (clean === '') return 'file';
   const dot = clean.lastIndexOf('.');
-  const ending = dot > 0 && clean.length - dot <= 12 ? clean.slice(dot) : '';
-  const stem = clean.slice(0, clean.length - ending.length);
-  return truncateToBytes(stem, NAME_BYTES_MAX - encodeUtf8(ending).length) + ending;
+  const extension = dot > 0 && clean.length - dot <= 12 ? clean.slice(dot) : '';
+  const stem = clean.slice(0, clean.length - extension.length);
+  return truncateToBytes(stem, NAME_BYTES_MAX - encodeUtf8(extension).length) + extension;
 }

@@ -7,7 +7,7 @@ import {
   GROUP_INFO,
   HIDING,
   MEMBER_PICTURE,
-  deletionOf,
+  encodeDeletion,
 } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { GroupInfo } from './group-info.ts';
@@ -35,7 +35,10 @@ const pins = (by: number, n: number, type = GROUP_INFO): Written =>
 const unpins = (by: number, n: number): Written => changes(by, { verb: 'unpin', message: idOf(n) });
 const restricts = (by: number, isOn = true, type = ADMIN_GROUP_INFO): Written =>
   changes(by, { verb: 'restrict', isOn }, type);
-const deletes = (by: number, n: number): Written => [by, unsigned(DELETION, deletionOf(idOf(n)))];
+const deletes = (by: number, n: number): Written => [
+  by,
+  unsigned(DELETION, encodeDeletion(idOf(n))),
+];
 const hides = (by: number, n: number, isHidden = true): Written => [
   by,
   unsigned(HIDING, encodeHiding({ message: idOf(n), isHidden })),

@@ -26,7 +26,7 @@ import { groupInfo } from './de/group-info.ts';
 import { sight } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
 import { together } from './de/lists-and-topics.ts';
-import { entry } from './de/onboarding.ts';
+import { onboarding } from './de/onboarding.ts';
 import { fileServerErrors } from './de/file-server-errors.ts';
 import { mailbox } from './de/mailbox.ts';
 import { overview } from './de/overview.ts';
@@ -44,7 +44,7 @@ export const german = {
   compare,
   ...app,
   ...archive,
-  ...entry,
+  ...onboarding,
   ...group,
   ...invite,
   ...sight,

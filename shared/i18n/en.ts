@@ -16,7 +16,7 @@ import { groupInfo } from './en/group-info.ts';
 import { sight } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
 import { together } from './en/lists-and-topics.ts';
-import { entry } from './en/onboarding.ts';
+import { onboarding } from './en/onboarding.ts';
 import { fileServerErrors } from './en/file-server-errors.ts';
 import { mailbox } from './en/mailbox.ts';
 import { overview } from './en/overview.ts';
@@ -33,7 +33,7 @@ export const english = {
   compare,
   ...app,
   ...archive,
-  ...entry,
+  ...onboarding,
   ...group,
   ...invite,
   ...sight,

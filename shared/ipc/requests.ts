@@ -1,5 +1,5 @@
 /**
- * The single table of IPC requests: each has a name, an argument schema and an answer type. The preload bridge, the
+ * The IPC requests, in one table per handler. Each has a name, an argument schema and an answer type. The preload bridge, the
  * main process's validation and the fake bridge of the tests are derived from it.
  *
  * Errors are values, because only an exception's message would survive IPC. Each request also defines its fallback
@@ -120,7 +120,7 @@ export const GROUP_REQUESTS = {
     { announced: v.nullable(notificationLevel), mutedUntil: v.optional(integer(0, TIME_MAX)) },
     done,
   ),
-  /** Stores where the user's friends are. If an invite could not reach them there, reopens the group so that it can. */
+  /** Sets how far invites must reach, and reopens the group if its network settings fall short. */
   setInviteReach: inGroup({ friends: inviteReach }, formOutcome<null>),
   /** Reopens the group listening on all interfaces. The choice persists. */
   listenEverywhere: inGroup({}, formOutcome<null>),
@@ -178,7 +178,7 @@ export const RECOVERY_REQUESTS = {
   /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
   keepRecoveryFile: ask({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
-  endRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
+  revokeRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
   dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
   readRecoveryFile: ask(
@@ -508,7 +508,7 @@ export const SYSTEM_REQUESTS = {
   /** True once the text is on the clipboard. */
   copyText: ask({ text: v.pipe(v.string(), v.maxLength(COPIED_LENGTH_MAX)) }, (): boolean => false),
   /** Opens the inspector for an open group. */
-  watchProtocol: inGroup({ message: v.nullable(message) }, done),
+  openInspector: inGroup({ message: v.nullable(message) }, done),
   /** Opens the lab: a window with a few real peers to experiment on. */
   openLab: ask({}, done),
   /**

@@ -27,7 +27,7 @@ export interface StoredCheckpoint {
 export interface HistoryOffer {
   /** The devices that it was made for, by `recipientOf`. */
   readonly to: readonly number[];
-  /** Random; hex. */
+  /** The blob's random key, hex. */
   readonly key: string;
   readonly parts: readonly string[];
   readonly checkpoint: StoredCheckpoint;

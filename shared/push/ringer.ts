@@ -19,7 +19,7 @@ const QUIET_MS = 30_000;
 /** A page that stays connected for this long has the text. One that has just been frozen looks connected for a while. */
 const CONNECTED_MS = 15_000;
 /** Time for a person to read a text on another device that is online. */
-const ELSEWHERE_MS = 9_000;
+const OTHER_DEVICE_GRACE_MS = 9_000;
 /** The waits before the further tries of a push that has failed. */
 const RETRIES_MS = [3_000, 30_000, 120_000];
 /** Time for an open page's receipt to reach an elected computer. */
@@ -246,7 +246,10 @@ export class Ringer {
       }
       const mention = alerts.findLast((one) => isMention(one, subscriber));
       const isTrailing = isThrottled && mention === undefined;
-      const dueAt = Math.max(notBefore, subscriber.isOnlineElsewhere ? firstAt + ELSEWHERE_MS : 0);
+      const dueAt = Math.max(
+        notBefore,
+        subscriber.isOnlineElsewhere ? firstAt + OTHER_DEVICE_GRACE_MS : 0,
+      );
       if (isTrailing ? now.monotonic < lastAt + QUIET_MS : now.monotonic < dueAt && !isStopping)
         continue;
       this.#batches.delete(key);

@@ -11,7 +11,7 @@ import type { ForkPoint, PeerKey, PersonKey, Seq } from '../model.ts';
 /** The rank of a member who has never been an admin. */
 const NONE = Infinity;
 
-/** Forks and voter sets name devices; ranks belong to their persons. */
+/** Maps a device to its person: forks and voter sets list devices, but admin rank is per person. */
 type PersonOf = (device: PeerKey) => PersonKey;
 
 interface Ranked {

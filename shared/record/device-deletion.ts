@@ -10,7 +10,7 @@ import type { MessageId, PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { type Admission, readAdmission, writeAdmission } from './membership.ts';
-import { decodeRecord, deletedBy, DEVICE_DELETION } from './record.ts';
+import { decodeRecord, deletedIdIn, DEVICE_DELETION } from './record.ts';
 
 /** The most admissions in one deletion. Each takes 299 bytes and three signature checks. */
 export const DEVICE_PATH_MAX = 32;
@@ -45,7 +45,7 @@ export function deviceDeletionIn(body: Uint8Array): DeviceDeletion | null {
 
 /** The record that a deletion of either type targets; null for other records. */
 export function deletionTargetOf(body: Uint8Array): MessageId | null {
-  return deletedBy(body) ?? deviceDeletionIn(body)?.message ?? null;
+  return deletedIdIn(body) ?? deviceDeletionIn(body)?.message ?? null;
 }
 
 /** The path between two devices of one person, given the invite chains that lead to them from the founder. */

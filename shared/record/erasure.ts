@@ -14,7 +14,7 @@ import type { Message } from '../protocol/types.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
-import { deletedBy, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
+import { deletedIdIn, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
 
 /** A deletion embedded in an erased record. Its author is that record's, unless its content names another device. */
 type Deletion = Omit<Message, 'id'>;
@@ -24,7 +24,7 @@ function deleterOf(
   { author, id }: Pick<Message, 'author' | 'id'>,
   deletion: Uint8Array,
 ): PeerKey | null {
-  if (deletedBy(deletion) === id) return author;
+  if (deletedIdIn(deletion) === id) return author;
   const ofDevice = deviceDeletionIn(deletion);
   return ofDevice?.message === id && isPathTo(ofDevice, author) ? ofDevice.by : null;
 }

@@ -8,7 +8,7 @@ import {
   encodeText,
 } from './contents.ts';
 import {
-  deletionOf,
+  encodeDeletion,
   DELETION,
   EDIT,
   encodeRecord,
@@ -59,7 +59,7 @@ function utf8(text: string): Uint8Array {
 
 test.each([
   [record(TEXT, utf8('Grüße 👋')), { kind: 'text', text: 'Grüße 👋' }],
-  [record(DELETION, deletionOf(ID)), { kind: 'deletion', message: ID }],
+  [record(DELETION, encodeDeletion(ID)), { kind: 'deletion', message: ID }],
   [
     record(REFERRING_TEXT, encodeText({ re: ID, text: 'Yes, @Ben.', mentions: [ben] })),
     { kind: 'text', re: ID, text: 'Yes, @Ben.', mentions: [ben] },

@@ -29,7 +29,7 @@ export const FILE = 3;
 /** A question with options that people can pick (list.ts). */
 export const LIST = 4;
 /**
- * Types from here to 63 are *amendments* of an earlier message. They get no row of their own, even in a version that
+ * Types from here to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that
  * does not know them. An edit replaces the text of a message of the same author.
  */
 export const EDIT = 32;
@@ -275,7 +275,7 @@ export function isExclusion(bytes: Uint8Array): boolean {
   return bytes[0] === REMOVAL || bytes[0] === RETIREMENT;
 }
 
-/** True for a control record that is valid only if its author is an admin. */
+/** True for a control record that is valid only if its author is an admin. Membership and the browser policy have their own rules. */
 export function needsAdmin(bytes: Uint8Array): boolean {
   const [type] = bytes;
   return (
@@ -283,8 +283,13 @@ export function needsAdmin(bytes: Uint8Array): boolean {
     type === ADMIN_CLOSING ||
     type === ADMIN_MOVE ||
     type === ADMIN_GROUP_INFO ||
-    type === MAILBOX
+    isServerChoice(bytes)
   );
+}
+
+/** True for a choice of relays or file servers. In a direct chat, which has no admin, both persons may write one. */
+export function isServerChoice(bytes: Uint8Array): boolean {
+  return bytes[0] === MAILBOX || bytes[0] === FILE_SERVERS;
 }
 
 /** True for an amendment of an earlier message, even if erased. */
@@ -317,14 +322,14 @@ function contentDigest(sha256: Sha256, bytes: Uint8Array, at: number): Uint8Arra
 }
 
 /** The id that a deletion targets; null for other records. */
-export function deletedBy(bytes: Uint8Array): MessageId | null {
+export function deletedIdIn(bytes: Uint8Array): MessageId | null {
   const at = bytes[0] === DELETION ? saltAt(bytes) : null;
   if (at === null || bytes.length !== at + SALT_BYTES + UUID_BYTES) return null;
   return readUuid(bytes, at + SALT_BYTES);
 }
 
 /** The content of a deletion. */
-export function deletionOf(id: MessageId): Uint8Array {
+export function encodeDeletion(id: MessageId): Uint8Array {
   const content = new Uint8Array(UUID_BYTES);
   writeUuid(id, content, 0);
   return content;

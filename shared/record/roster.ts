@@ -27,7 +27,7 @@ import {
   INVITE,
   isAdmission,
   isExclusion,
-  MAILBOX,
+  isServerChoice,
   MEMBER_NAME,
   needsAdmin,
   DEVICE_INVITE,
@@ -148,10 +148,9 @@ export class Roster {
 
   #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
-    const isAllowed =
-      body[0] === MAILBOX
-        ? this.mayFinallyChooseRelays(author, seq)
-        : this.isFinalAdmin(author, seq);
+    const isAllowed = isServerChoice(body)
+      ? this.mayFinallyChooseRelays(author, seq)
+      : this.isFinalAdmin(author, seq);
     if (!isAllowed || !this.#checks.isSigned(message)) return;
     this.#byAdmins.push(seq);
     const payload = payloadOf(body);

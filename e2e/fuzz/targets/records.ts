@@ -36,7 +36,7 @@ import {
   CLOSING,
   decodeRecord,
   DELETION,
-  deletionOf,
+  encodeDeletion,
   digestOf,
   EDIT,
   encodeRecord,
@@ -119,7 +119,7 @@ function messageWith(body: Uint8Array): Message | null {
 
 /** The proof with which the author deletes a message. */
 function deletionFor({ id, author, sentAt }: Message): Message {
-  return { id: idOf(2), author, after: id, sentAt, body: record(DELETION, deletionOf(id)) };
+  return { id: idOf(2), author, after: id, sentAt, body: record(DELETION, encodeDeletion(id)) };
 }
 
 export function records(): FuzzTarget {
@@ -130,7 +130,7 @@ export function records(): FuzzTarget {
     text,
     erased ?? NOTHING,
     record(TEXT, NOTHING),
-    record(DELETION, deletionOf(idOf(3))),
+    record(DELETION, encodeDeletion(idOf(3))),
     record(GROUP_NAME, Buffer.from('Lake weekend')),
     record(MEMBER_NAME, Buffer.from('Ada'), MERKLE_DEPTH_MAX),
     record(REFERRING_TEXT, encodeText({ re: idOf(4), text: 'Yes, @Łucja and @all', mentions })),
@@ -291,7 +291,7 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
     case 'hiding':
       return encodeHiding(payload);
     case 'deletion':
-      return type === DELETION ? deletionOf(payload.message) : null;
+      return type === DELETION ? encodeDeletion(payload.message) : null;
     default:
       return null;
   }

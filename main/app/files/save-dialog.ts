@@ -32,11 +32,11 @@ export function askExportPath(
   title: string,
   form: ExportFormat,
 ): Promise<string | null> {
-  const { ending } = EXPORT_FORMATS[form];
+  const { extension } = EXPORT_FORMATS[form];
   return askPath(window, {
     title: t.export.dialog,
-    defaultPath: `${fileName(title)}.${ending}`,
-    filters: [{ name: t.export.forms[form].name, extensions: [ending] }],
+    defaultPath: `${fileName(title)}.${extension}`,
+    filters: [{ name: t.export.forms[form].name, extensions: [extension] }],
   });
 }
 

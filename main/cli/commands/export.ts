@@ -37,8 +37,8 @@ interface OpenLog extends ExportableLog {
 /** `argv` holds the arguments after `export`. */
 export async function exportAs(argv: readonly string[]): Promise<SubcommandResult> {
   const { others, positional: file } = splitPositional(argv);
-  const ending = extname(file).slice(1).toLowerCase();
-  const form = Object.values(EXPORT_FORMATS).find((one) => one.ending === ending);
+  const extension = extname(file).slice(1).toLowerCase();
+  const form = Object.values(EXPORT_FORMATS).find((one) => one.extension === extension);
   if (form === undefined) {
     return { code: 2, words: 'export needs a FILE that ends with .html, .txt or .json.' };
   }

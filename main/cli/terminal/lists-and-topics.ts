@@ -11,7 +11,7 @@ import type { Payload } from '../../../shared/record/payload.ts';
 import { findTopicByName } from '../../../shared/record/topics.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
-import { badCommandAsync } from '../../peer/node/commands/outbox.ts';
+import { badCommandAsync } from '../../peer/node/commands/command-errors.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, parseTarget, report, usageError } from './command.ts';

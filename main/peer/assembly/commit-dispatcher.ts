@@ -102,7 +102,7 @@ export class CommitDispatcher {
     this.#applyMessage(message, null, source);
   }
 
-  /** The consumers of every message, after the roster. `entry` is null unless the message is final. */
+  /** Passes a message to each feature, after the roster has applied it. `entry` is null unless the message is final. */
   #applyMessage(message: Message, entry: Entry | null, source: Source): void {
     const { deviceDeletions, directory, files, group, lists, notes, outbox, status } = this.#deps;
     // Own timestamps came from the hybrid clock. Feeding them back would push it ahead of the wall clock in a burst.

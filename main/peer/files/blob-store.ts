@@ -146,10 +146,10 @@ export class BlobStore {
   async #readManifest(
     digest: string,
     sizes: readonly number[],
-    ending: string,
+    extension: string,
   ): Promise<Manifest | null> {
     const path = this.#pathOf(digest);
-    const list = await files.read(path + ending).catch(() => NOTHING);
+    const list = await files.read(path + extension).catch(() => NOTHING);
     const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
     if (listed !== undefined) return { size: listed, list };
     const { size } = await files.stat(path);
@@ -158,7 +158,7 @@ export class BlobStore {
       await this.#clear(digest);
       return null;
     }
-    await files.write(path + ending, rebuilt.list);
+    await files.write(path + extension, rebuilt.list);
     return rebuilt;
   }
 

@@ -15,7 +15,7 @@ import {
 } from '../../../shared/protocol/testing/entries.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
-import { DELETION, deletionOf, encodeRecord, FILE } from '../../../shared/record/record.ts';
+import { DELETION, encodeDeletion, encodeRecord, FILE } from '../../../shared/record/record.ts';
 import { DiskQuota } from './disk-quota.ts';
 import { footprintOf } from './usage.ts';
 import { FileSharing } from './file-sharing.ts';
@@ -103,7 +103,7 @@ test.each([
   const files = filesIn({ isSigned });
   await files.load([]);
   files.apply(sends(1, 1, film));
-  files.apply(says(2, author, DELETION, deletionOf(idOf(1))));
+  files.apply(says(2, author, DELETION, encodeDeletion(idOf(1))));
   expect(files.stateOf(idOf(1)) === null).toBe(isGone);
   await files.close();
 });
@@ -117,7 +117,7 @@ test.each([
   const photo = await photoIn(files);
   files.apply(sends(1, 1, photo));
   files.apply(sends(2, 2, { ...photo, size }));
-  files.apply(says(3, 1, DELETION, deletionOf(idOf(1))));
+  files.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
   expect(files.stateOf(idOf(2))?.here).toBe(here);
   await files.close();
 });
@@ -203,7 +203,7 @@ test('an audio file is unplayed until this user plays it, also after a restart',
   const later = filesIn({});
   await later.load([said]);
   expect(isHeard(later, 1)).toBe(true);
-  later.apply(says(3, 1, DELETION, deletionOf(idOf(1))));
+  later.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
   await later.close();
   expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
 });

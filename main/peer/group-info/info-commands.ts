@@ -30,11 +30,11 @@ import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import {
   NOT_READY,
-  type Outbox,
   badCommandAsync,
   badCommand,
   onlyAdminsCan,
-} from '../node/commands/outbox.ts';
+} from '../node/commands/command-errors.ts';
+import type { Outbox } from '../node/commands/outbox.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';

@@ -62,7 +62,7 @@ const receivedOffer = v.object({
 
 export const BLOB_STATE = v.object({
   devices: v.optional(v.record(hash, device), () => ({})),
-  /** By message. */
+  /** The uploads of files, by message id. */
   files: v.optional(v.record(v.string(), upload), () => ({})),
   histories: v.optional(v.array(ownHistory), () => []),
   /** The DELETE requests that are due. */

@@ -10,7 +10,7 @@ import { encodeAdmission } from '../../../shared/record/membership.ts';
 import {
   ADMISSION,
   DELETION,
-  deletionOf,
+  encodeDeletion,
   GROUP_NAME,
   TEXT,
 } from '../../../shared/record/record.ts';
@@ -181,7 +181,7 @@ test.each(['before', 'after'])(
   async (when) => {
     const { author, data, letters, peer, write } = await adaAndEve();
     const [secret] = [say(author, 'my password'), say(author, 'lost on the way')];
-    const deletion = author.write(DELETION, deletionOf(secret.id));
+    const deletion = author.write(DELETION, encodeDeletion(secret.id));
     for (const message of when === 'before' ? [secret, deletion] : [deletion, secret]) {
       write({ messages: [message] });
       await until(async () => expect(await peer.history.find(message.id)).not.toBeNull());
@@ -267,7 +267,7 @@ test('a replayed join request does not bring a deleted greeting back', async () 
   const hello = say(author, 'regretted');
   request(eve.identity, undefined, [hello]);
   await until(async () => expect(await finalTexts(peer)).toEqual(['regretted']));
-  write({ messages: [author.write(DELETION, deletionOf(hello.id))] });
+  write({ messages: [author.write(DELETION, encodeDeletion(hello.id))] });
   await until(async () => expect(await finalTexts(peer)).toEqual([]));
   request(eve.identity, undefined, [hello]);
   await peer.mailbox.flush();

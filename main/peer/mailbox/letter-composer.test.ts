@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { DELETION, deletionOf, isErased, TEXT } from '../../../shared/record/record.ts';
+import { DELETION, encodeDeletion, isErased, TEXT } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
@@ -46,7 +46,7 @@ test('a receipt names detached records only once they are on disk', async () => 
 test('a pending text is posted without its content once a detached record deletes it', async () => {
   const author = new Author(GROUP, createIdentity());
   const [text] = ['secret', 'lost'].map((one) => author.write(TEXT, Buffer.from(one)));
-  const detached = [author.write(DELETION, deletionOf(text.id))];
+  const detached = [author.write(DELETION, encodeDeletion(text.id))];
   const snapshot = await composerOf({ detached, pending: [text] }).snapshot();
   expect(snapshot?.pending.map(({ body }) => isErased(body))).toEqual([true]);
 });
@@ -54,7 +54,7 @@ test('a pending text is posted without its content once a detached record delete
 test('a deletion without its author’s signature erases nothing, or readers would refuse the whole letter', async () => {
   const forger = new Author(GROUP, createIdentity(), { name: createIdentity().publicKey });
   const text = forger.write(TEXT, Buffer.from('a'));
-  const pending = [text, forger.write(DELETION, deletionOf(text.id))];
+  const pending = [text, forger.write(DELETION, encodeDeletion(text.id))];
   const snapshot = await composerOf({ detached: [], pending }).snapshot();
   expect(snapshot?.pending.map((one) => verifier.isIntact(one))).toEqual([true, true]);
 });

@@ -17,7 +17,7 @@ import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
-import { deletedBy } from '../../../shared/record/record.ts';
+import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { type Identity, sha256 } from '../keys/identity.ts';
@@ -218,7 +218,7 @@ function withoutDeletedContent(
   { devicesErasedBy, isSigned }: Pick<GroupState, 'devicesErasedBy' | 'isSigned'>,
 ): readonly Message[] {
   const authorsOf = (deletion: Message): readonly PeerKey[] =>
-    deletedBy(deletion.body) !== null && isSigned(deletion)
+    deletedIdIn(deletion.body) !== null && isSigned(deletion)
       ? [deletion.author]
       : devicesErasedBy(deletion);
   const deletions = new Map(

@@ -40,7 +40,7 @@ import {
 import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { badCommandAsync, onlyAdminsCan } from '../node/commands/outbox.ts';
+import { badCommandAsync, onlyAdminsCan } from '../node/commands/command-errors.ts';
 import { uncommittedOf } from '../node/history.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';

@@ -4,7 +4,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { Random } from '../../../shared/random.ts';
 import { erase } from '../../../shared/record/erasure.ts';
-import { chainedPart, DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
+import { chainedPart, DELETION, encodeDeletion, TEXT } from '../../../shared/record/record.ts';
 import { identityFromPrivateKey, sha256 } from '../keys/identity.ts';
 import { decodeCompactEntries, encodeCompactEntries } from './compact-entries.ts';
 import { RecordWriter } from '../record/record-writer.ts';
@@ -69,7 +69,7 @@ function conversation(random: Random, turns: number): Entries {
     if (turn > 0 && random.below(8) === 0) return [null, ...written];
     if (random.below(4) > 0) return written;
     const last = written.pop() as Message;
-    const [deletion] = author.writes([deletionOf(last.id)], sentAt, DELETION) as [Message];
+    const [deletion] = author.writes([encodeDeletion(last.id)], sentAt, DELETION) as [Message];
     return [...written, { ...last, body: erase(sha256, last, deletion) as Uint8Array }, deletion];
   });
   return frameOf(messages.flat());

@@ -29,7 +29,7 @@ export interface RecordPublisherDeps extends MailRosterDeps {
 export class RecordPublisher {
   readonly #deps: RecordPublisherDeps;
   readonly #roster: MailRoster;
-  /** Encoded; null for none. */
+  /** The encoded subscription to publish; null if there is none. */
   #wanted: Uint8Array | null = null;
   #isWriting = false;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DELETION, deletionOf, TEXT } from '../../../shared/record/record.ts';
+import { DELETION, encodeDeletion, TEXT } from '../../../shared/record/record.ts';
 import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { testGroup } from '../keys/testing/groups.ts';
@@ -13,7 +13,7 @@ test('a record forged in an author’s name is marked as unsigned, and deletes n
   const mallory = new Author(id, createIdentity(), { name: ada.key, last: text.id });
   const forged = [
     mallory.write(TEXT, Buffer.from('forged')),
-    mallory.write(DELETION, deletionOf(text.id)),
+    mallory.write(DELETION, encodeDeletion(text.id)),
   ];
   const signatures = new RecordVerifier(id);
   const said = [text, ...forged].map((message) =>

@@ -75,7 +75,7 @@ class Author {
   }
 
   deletes({ id }: Message): Message {
-    return this.writes(types.DELETION, types.deletionOf(id));
+    return this.writes(types.DELETION, types.encodeDeletion(id));
   }
 }
 

@@ -29,7 +29,7 @@ import {
 } from '../../../shared/record/contents.ts';
 import {
   DELETION,
-  deletionOf,
+  encodeDeletion,
   EDIT,
   FILE,
   HIDING,
@@ -138,7 +138,7 @@ class Author {
   }
 
   deletes({ id }: Message): Message {
-    return this.#write(DELETION, deletionOf(id));
+    return this.#write(DELETION, encodeDeletion(id));
   }
 
   answers({ id }: Message, text: string): Message {

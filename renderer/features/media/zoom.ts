@@ -5,7 +5,7 @@ export interface Point {
   readonly y: number;
 }
 
-/** The point is the position of the picture's centre. */
+/** `x` and `y` locate the picture's centre. */
 export interface Zoom extends Point {
   /** 1 when the whole picture fits the frame. */
   readonly factor: number;

@@ -24,7 +24,7 @@ export function MessageDetails(props: {
 }) {
   const { message, onClose } = props;
   const { author, id, content, sentAt, seq } = message;
-  const { getDetails, watchProtocol } = useActions();
+  const { getDetails, openInspector } = useActions();
   const { inspects } = useCapabilities();
   // Null while loading, and for a message that is not final.
   const details = useAsyncValue(useCallback(() => getDetails({ message: id }), [getDetails, id]));
@@ -65,7 +65,7 @@ export function MessageDetails(props: {
         <button
           type="button"
           className="button"
-          onClick={() => void watchProtocol({ message: id })}
+          onClick={() => void openInspector({ message: id })}
         >
           <Eye size={16} aria-hidden />
           {t.about.watch}

@@ -8,7 +8,7 @@ import { formatDated } from '../../text/dates.ts';
 import './recovery.css';
 
 export function RecoverySection() {
-  const { checkRecovery, endRecoveryFiles, openDialog } = useActions();
+  const { checkRecovery, revokeRecoveryFiles, openDialog } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const title = useId();
   // No event says that another device has created or revoked a recovery file.
@@ -37,7 +37,7 @@ export function RecoverySection() {
           <button
             type="button"
             className="quiet-button"
-            onClick={() => void endRecoveryFiles({ keepsOwn: false })}
+            onClick={() => void revokeRecoveryFiles({ keepsOwn: false })}
           >
             {words.end}
           </button>
@@ -49,7 +49,7 @@ export function RecoverySection() {
           <button
             type="button"
             className="button"
-            onClick={() => void endRecoveryFiles({ keepsOwn: true })}
+            onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}
           >
             {words.endOthers}
           </button>

@@ -43,9 +43,9 @@ function Part(props: { readonly name: string; readonly children: ReactNode }) {
 
 /** Opens the inspector window, which shows all messages between peers. */
 function WatchButton() {
-  const { watchProtocol } = useActions();
+  const { openInspector } = useActions();
   return (
-    <button type="button" className="button" onClick={() => void watchProtocol({ message: null })}>
+    <button type="button" className="button" onClick={() => void openInspector({ message: null })}>
       <Eye size={16} aria-hidden />
       {t.hood.watch}
     </button>

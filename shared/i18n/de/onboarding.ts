@@ -1,5 +1,5 @@
 /** Texts of onboarding: the cards shown while the window has no group. */
-import type { entry as texts } from '../en/onboarding.ts';
+import type { onboarding as texts } from '../en/onboarding.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 
 const { and, count, moment } = grammarOf('de');
@@ -24,7 +24,7 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'recovery.json': 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
 };
 
-export const entry = {
+export const onboarding = {
   start: {
     first: {
       title: 'Ein Chat, der eurer Gruppe gehört',

@@ -19,7 +19,7 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   'recovery.json': 'Your recovery file won’t learn of new groups. Make a new one.',
 };
 
-export const entry = {
+export const onboarding = {
   // The first card.
   start: {
     first: {

@@ -1,4 +1,4 @@
-/** Mutants that believe too much of the mail, or too little. */
+/** Mutants that accept invalid mail or ignore valid mail. */
 import type { Mutant } from './mutant.ts';
 
 export const mailMutants: readonly Mutant[] = [

@@ -19,7 +19,7 @@ import {
 import {
   APPOINTMENT,
   DELETION,
-  deletionOf,
+  encodeDeletion,
   DEPARTURE,
   EDIT,
   INVITE,
@@ -128,7 +128,7 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
     case 'edit':
       return unsigned(EDIT, encodeEdit(intent));
     case 'delete':
-      return unsigned(DELETION, deletionOf(intent.message));
+      return unsigned(DELETION, encodeDeletion(intent.message));
     case 'react':
       return unsigned(REACTION, encodeReaction({ ...intent, emoji: '👍', isOn: true }));
     case 'pick':

@@ -16,7 +16,7 @@ import {
   ADMISSION,
   APPOINTMENT,
   DELETION,
-  deletionOf,
+  encodeDeletion,
   EDIT,
   encodeRecord,
   GROUP_NAME,
@@ -66,7 +66,7 @@ export function hides(n: number, author: number, of: number, isHidden = true): M
 
 /** Deletes message number `of`. */
 export function deletes(n: number, author: number, of: number): Message {
-  return record(n, author, DELETION, deletionOf(idOf(of)));
+  return record(n, author, DELETION, encodeDeletion(idOf(of)));
 }
 
 export function choosesRelays(n: number, author: number, ...relays: string[]): Message {

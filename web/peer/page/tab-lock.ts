@@ -30,7 +30,7 @@ function takeWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
       resolve(true);
       // WebKit keeps the locks of a page in its back-forward cache.
       return new Promise((release) =>
-        addEventListener('pagehide', ({ persisted }) => persisted && release()),
+        window.addEventListener('pagehide', ({ persisted }) => persisted && release()),
       );
     };
     const take = async (): Promise<void> => {

@@ -15,7 +15,7 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
-import { deletedBy, DELETION, FILE } from '../../../shared/record/record.ts';
+import { deletedIdIn, DELETION, FILE } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/peer/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
@@ -133,7 +133,7 @@ export class MembershipRecord {
     // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
     const message = { id, author, after, sentAt, body: body.slice() };
     this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && body[0] === FILE });
-    const deleted = this.#own.get((body[0] === DELETION ? deletedBy(body) : null) ?? '');
+    const deleted = this.#own.get((body[0] === DELETION ? deletedIdIn(body) : null) ?? '');
     if (deleted !== undefined) deleted.isPinned = false;
     this.hasChanged = true;
   }

@@ -6,7 +6,7 @@ import { findTopicByName } from '../../../../shared/record/topics.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/node/commands/list-commands.ts';
-import { badCommandAsync, badCommand } from '../../../peer/node/commands/outbox.ts';
+import { badCommandAsync, badCommand } from '../../../peer/node/commands/command-errors.ts';
 import { NO_TOPIC } from '../../../peer/node/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';

@@ -101,7 +101,7 @@ export class RecoveryService {
     return null;
   }
 
-  async endRecoveryFiles({ keepsOwn }: Args<'endRecoveryFiles'>): Promise<null> {
+  async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
     await this.#reconciler.command(async () => {
       if (!keepsOwn) this.#store.data.file = null;
       for (const running of this.#all()) {

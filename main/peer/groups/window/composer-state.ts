@@ -48,7 +48,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const sent = commands.run(({ messages }) =>
       messages.sendMessage(text, { re: re ?? undefined, topic }),
     );
-    // A reply goes into its parent's topic even from the all-topics view, whose draft it then belongs to.
+    // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
     const isInTopic = this.#options.store.group(ref)?.topic !== undefined;
     return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
   }
@@ -76,8 +76,8 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group === null) return;
-    const to = earlyKeyOf(group);
-    store.saveEarly(to, change(store.early(to)));
+    const key = earlyKeyOf(group);
+    store.saveEarly(key, change(store.early(key)));
     this.#options.onEarlyChanged();
   }
 
@@ -89,21 +89,21 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group?.phase.kind !== 'open') return;
-    const to = earlyKeyOf(group);
-    for (const { kind, text } of store.early(to))
+    const key = earlyKeyOf(group);
+    for (const { kind, text } of store.early(key))
       if (kind === 'queued') void this.sendMessage({ group: ref, text, re: null });
     store.saveEarly(
-      to,
-      store.early(to).filter(({ kind }) => kind === 'greeting'),
+      key,
+      store.early(key).filter(({ kind }) => kind === 'greeting'),
     );
   }
 
   /** Persists a draft, even while its group is closing. */
   saveDraft({ group, text, topic }: Args<'saveDraft'>): null {
-    const of = this.#options.manager.get(group);
-    if (of === null) return null;
+    const session = this.#options.manager.get(group);
+    if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
-    of.presences.onTyping(text === '');
+    session.presences.onTyping(text === '');
     this.#draftOf(group, topic).setText(text);
     this.#options.onDraftChanged();
     return null;
@@ -117,11 +117,13 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** Persists the draft's target: the message that it replies to or edits. */
   saveDraftTarget({ draftTarget, group, topic }: Args<'saveDraftTarget'>): null {
-    const of = this.#options.manager.get(group);
-    if (of === null) return null;
-    of.presences.onTyping(draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text);
+    const session = this.#options.manager.get(group);
+    if (session === null) return null;
+    session.presences.onTyping(
+      draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text,
+    );
     this.#options.store.saveDraftTarget(group, draftTarget, topic);
-    void dropDeletedEdits(this.#options.store, of);
+    void dropDeletedEdits(this.#options.store, session);
     return null;
   }
 
@@ -131,7 +133,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   }
 
   /** The draft state and the early messages that a group's card shows. */
-  onCard(
+  cardFieldsOf(
     group: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
     const early = group.phase.kind === 'open' ? [] : this.#options.store.early(earlyKeyOf(group));

@@ -154,7 +154,9 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const { store, manager, discovery, download = null } = this.#options;
     const damage = store.damage.warnings.map(warningText);
     return {
-      groups: manager.list().map((group) => ({ ...group.card(), ...this.composer.onCard(group) })),
+      groups: manager
+        .list()
+        .map((group) => ({ ...group.card(), ...this.composer.cardFieldsOf(group) })),
       selected: this.#selected,
       settings: store.settings(),
       region: this.#options.region,

@@ -24,7 +24,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly announce: () => void;
 }
 
-/** A time in the future counts too, so that a clock that was set back blocks nothing for long. */
+/** The milliseconds between `time` and now. A future time counts as old too, so that a clock that was set back blocks nothing for long. */
 export function ageOf(time: number): number {
   return Math.abs(wallNow() - time);
 }

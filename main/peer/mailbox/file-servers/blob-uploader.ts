@@ -14,7 +14,7 @@ export interface BlobSource {
   readonly partCount: number;
   /** Null if the content is gone. */
   readonly sealedPart: (index: number) => Promise<Uint8Array | null>;
-  /** Another member has uploaded it before, so a part that a server says it has is not sent again. */
+  /** Another member has uploaded the blob before, so a part that a server says it has is not sent again. */
   readonly isRenewal: boolean;
   readonly onProgress: () => void;
 }
@@ -67,7 +67,7 @@ export class BlobUploader {
     return copies > 0 && copies >= this.copiesNeeded;
   }
 
-  /** Each part is read back while the next one is sent. */
+  /** Copies a blob to one server. Each part is read back while the next one is sent. */
   async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
     const { client, isClosed, state } = this.#context;
     const confirm = async (index: number, isSent: boolean): Promise<boolean> => {

@@ -112,7 +112,7 @@ export class BlossomClient {
     return (await hashOfPart(answer.body)) === hash ? answer.body : 'dropping';
   }
 
-  /** If the token is refused, this clock may be wrong. The second one has the server's time, or a wide margin where a page can't see that. */
+  /** Sends a signed request. After a refusal, which may be due to a wrong clock, it retries with the server's time, or a wide margin where a page can't see that. */
   async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
     const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${hash}`));

@@ -82,7 +82,7 @@ export class FileLoader {
       .map(({ message }) => shortIdOf(message));
   }
 
-  /** The first message comes first: later ones may be a member's attempt to crowd it out. */
+  /** The messages to download a file from. The oldest is always among them, so that a member can't crowd it out. */
   #messagesOf(digest: string): readonly SentFile[] {
     const { index } = this.#deps.files;
     const sizes = index.files.get(digest)?.sizesToFetch ?? [];

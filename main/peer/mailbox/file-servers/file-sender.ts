@@ -193,7 +193,7 @@ export class FileSender {
     return age >= AUTHOR_MS && directory.pointersTo(file.message, file.author).length === 0;
   }
 
-  /** Whether the author or this device has named the blob, or another member has named it rightly. */
+  /** Whether a pointer with the hashes of this device's upload exists. */
   #hasPointer(file: SentFile): boolean {
     const { directory, self } = this.#deps;
     const parts = this.#uploadOf(file)?.parts.join();

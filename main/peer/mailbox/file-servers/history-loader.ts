@@ -177,7 +177,7 @@ export class HistoryLoader {
     return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(signer) === true;
   }
 
-  /** The entries up to one checkpoint may show that the signer of the next one is a voter. */
+  /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
   async #adopt(received: ReceivedOffer, { claims, ends }: Verified): Promise<void> {
     const { core, isClosed, state } = this.#deps;
     for (let before = -1; before < this.#commit;) {

@@ -63,7 +63,7 @@ export class HistorySender {
     return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
   }
 
-  /** Takes each member's newest letter. */
+  /** Notes from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = deviceIn(this.#deps.state.data.blobs, sender.key);
     const isFar = this.#commit - receipt.commit > GAP_ENTRIES_MAX;
@@ -74,7 +74,7 @@ export class HistorySender {
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
   }
 
-  /** Takes every letter, so that the members don't all upload the same history. */
+  /** Notes any member's history offer, so that the members don't all upload the same history. */
   onOffer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
@@ -82,7 +82,7 @@ export class HistorySender {
       deviceIn(this.#deps.state.data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
   }
 
-  /** Takes this device's letters, once they are on a relay. */
+  /** Called once a letter of this device is on a relay. A partial welcome makes a history due. */
   onPosted(letter: Letter): void {
     const unannounced = this.#unannounced;
     this.onOffer(letter);
@@ -223,7 +223,7 @@ export class HistorySender {
     return true;
   }
 
-  /** Also checks an announced history. Its spool is gone by then, so if the servers have lost it, a new one is sealed. */
+  /** Uploads a history, or checks an announced one. An announced history has no spool, so if the servers have lost it, a new one is sealed. */
   async #upload(history: OwnHistory): Promise<boolean> {
     const { isClosed, spool, state, uploader, wakeWithin } = this.#deps;
     const { parts } = history.upload;

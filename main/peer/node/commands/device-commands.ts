@@ -29,7 +29,8 @@ import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
-import { badCommandAsync, NOT_READY, type Outbox } from './outbox.ts';
+import { badCommandAsync, NOT_READY } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 
 /** The default lifetime of a device link, milliseconds. */
 export const DEVICE_LINK_MS = 10 * 60_000;
@@ -39,7 +40,7 @@ export interface DeviceCommandsDeps {
   readonly group: GroupState;
   readonly identity: Identity;
   readonly membership: Pick<MembershipCommands, 'describe' | 'linkWith'>;
-  readonly network: Pick<PeerNetwork, 'openUp'>;
+  readonly network: Pick<PeerNetwork, 'listenBeyondLoopback'>;
   readonly outbox: Outbox;
   readonly status: Pick<StatusReporter, 'current'>;
 }
@@ -86,7 +87,7 @@ export class DeviceCommands {
     if (group.roster?.isMember(group.self) !== true) return err(STILL_JOINING);
     const older = errorForOlderApps(status.current().members);
     if (older !== null) return err(older);
-    await network.openUp();
+    await network.listenBeyondLoopback();
     const defaults =
       terms.kind === 'link'
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }

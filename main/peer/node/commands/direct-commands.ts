@@ -11,7 +11,8 @@ import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { MembershipCommands } from './membership-commands.ts';
-import { NOT_READY, type Outbox, badCommand } from './outbox.ts';
+import { NOT_READY, badCommand } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 
 export interface DirectCommandsDeps {
   readonly group: GroupState;

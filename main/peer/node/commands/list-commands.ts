@@ -42,7 +42,8 @@ import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommand, type Outbox } from './outbox.ts';
+import { badCommand } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export interface ListCommandsDeps {

@@ -41,7 +41,8 @@ import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommandAsync, NOT_READY, type Outbox, badCommand, onlyAdminsCan } from './outbox.ts';
+import { badCommandAsync, NOT_READY, badCommand, onlyAdminsCan } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
@@ -85,7 +86,7 @@ export class MembershipCommands implements MembershipHandlers {
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clocks, group, identity, network, outbox } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
-    await network.openUp();
+    await network.listenBeyondLoopback();
     const made = createInvite(identity, terms);
     if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
     clocks.check();
@@ -136,7 +137,7 @@ export class MembershipCommands implements MembershipHandlers {
   async makeCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
-    await network.openUp();
+    await network.listenBeyondLoopback();
     const [admission, listening] = [group.admission, network.listening];
     if (admission === null || listening === null) return err(NOT_READY);
     return ok({ ...(await admission.makeCode(identity)), address: listening.address });

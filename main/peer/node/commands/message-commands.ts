@@ -59,7 +59,8 @@ import { nameError } from '../peer-options.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
-import { badCommandAsync, type Outbox, badCommand, onlyAdminsCan } from './outbox.ts';
+import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
@@ -99,7 +100,7 @@ interface Named {
   readonly name: string;
 }
 
-/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
+/** Commands resolve when their record is durable or refused. `ref` is a correlation id, which the `accepted` event echoes. */
 export class MessageCommands implements MessageHandlers {
   readonly #deps: MessageCommandsDeps;
 
@@ -109,9 +110,9 @@ export class MessageCommands implements MessageHandlers {
 
   /** Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names. */
   enqueueText(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
-    const record = this.#enqueueFilingFor(this.#encodeText(text, re), topic);
-    if (record.ok) this.#deps.outbox.enqueue(record.value, { ref, settle: null });
-    else this.#deps.lifecycle.emit({ kind: 'error', error: record.error, ref });
+    const checked = this.#enqueueFilingFor(this.#encodeText(text, re), topic);
+    if (checked.ok) this.#deps.outbox.enqueue(checked.value, { ref, settle: null });
+    else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, ref });
   }
 
   /** Like {@link enqueueText}, but resolves once the message is durable, or with the refusal. */
@@ -124,56 +125,56 @@ export class MessageCommands implements MessageHandlers {
     { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#withList(text, list), topic), ref);
+    return this.#send(this.#enqueueFilingFor(this.#encodeList(text, list), topic), ref);
   }
 
-  #withList(text: string, list: NewList): Content {
-    const [record, problem] = [this.#nonEmptyText(text), listProblem(list)];
-    if (!record.ok) return record;
+  #encodeList(text: string, list: NewList): Content {
+    const [checked, problem] = [this.#nonEmptyText(text), listProblem(list)];
+    if (!checked.ok) return checked;
     if (problem !== null) return badCommand(problem);
-    return withinSizeLimit(LIST, encodeList(record.value, list), 'these options');
+    return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
   }
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
-  #enqueueFilingFor(record: Content, topic: MessageContext['topic']): Content {
-    const filed = record.ok ? this.#deps.topics.enqueueFiling(topic) : record;
-    return filed.ok ? record : filed;
+  #enqueueFilingFor(checked: Content, topic: MessageContext['topic']): Content {
+    const filed = checked.ok ? this.#deps.topics.enqueueFiling(topic) : checked;
+    return filed.ok ? checked : filed;
   }
 
-  #send(record: Content, ref?: unknown): Promise<SendOutcome> {
-    return record.ok
-      ? this.#deps.outbox.send(record.value.type, record.value.content, ref)
-      : Promise.resolve(record);
+  #send(checked: Content, ref?: unknown): Promise<SendOutcome> {
+    return checked.ok
+      ? this.#deps.outbox.send(checked.value.type, checked.value.content, ref)
+      : Promise.resolve(checked);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
   async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
-    const record = this.#enqueueFilingFor(this.#withFile(file, caption), caption.topic);
-    if (!record.ok) await this.#deps.files.dropUnsent(file.digest);
-    const sent = await this.#send(record, ref);
+    const checked = this.#enqueueFilingFor(this.#encodeFile(file, caption), caption.topic);
+    if (!checked.ok) await this.#deps.files.dropUnsent(file.digest);
+    const sent = await this.#send(checked, ref);
     if (sent.ok && caption.reduced !== undefined)
       await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
     return sent;
   }
 
-  #withFile(
+  #encodeFile(
     file: Attachment,
     { withoutMentions = false, re, reduced, text }: FileCaption,
   ): Content {
-    const record = this.#checkedText(text, withoutMentions);
-    if (!record.ok) return record;
+    const checked = this.#checkedText(text, withoutMentions);
+    if (!checked.ok) return checked;
     if (!isFileName(file.name)) return badCommand('a file can’t have this name');
     if (!isValidThumbnail(file.preview)) return badCommand('a preview is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
       return badCommand('a reduced picture is a small WebP copy of a picture');
-    const content = encodeFile({ ...record.value, file, ...(re !== undefined && { re }) });
+    const content = encodeFile({ ...checked.value, file, ...(re !== undefined && { re }) });
     return withinSizeLimit(FILE, content, 'a file');
   }
 
   /** Sends a text from another group, without mentions. */
   forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
-    const record = this.#nonEmptyText(text);
-    return record.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(record);
+    const checked = this.#nonEmptyText(text);
+    return checked.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(checked);
   }
 
   /**
@@ -184,8 +185,8 @@ export class MessageCommands implements MessageHandlers {
     { message, text }: { readonly message: MessageId; readonly text: string },
     ref?: unknown,
   ): Promise<SendOutcome> {
-    const record = this.#nonEmptyText(text);
-    if (!record.ok) return record;
+    const checked = this.#nonEmptyText(text);
+    if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([
       this.#deps.history.isErased(message),
       this.#deps.lists.outlineOf(message),
@@ -194,7 +195,7 @@ export class MessageCommands implements MessageHandlers {
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...record.value }), ref);
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }), ref);
     this.#deps.additions.deleteOutdatedPreviews(message, text);
     return edited;
   }
@@ -204,7 +205,7 @@ export class MessageCommands implements MessageHandlers {
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
-    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
+    if (!isLinkPreview(added.preview)) return badCommand('no checked can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
       return badCommand('not everybody can read previews until messages are final again');
@@ -258,12 +259,12 @@ export class MessageCommands implements MessageHandlers {
 
   /** A text without a reply or mentions uses the shorter record type. */
   #encodeText(text: string, re?: MessageId): Content {
-    const record = this.#nonEmptyText(text);
-    if (!record.ok) return record;
-    if (re === undefined && record.value.mentions === undefined) {
+    const checked = this.#nonEmptyText(text);
+    if (!checked.ok) return checked;
+    if (re === undefined && checked.value.mentions === undefined) {
       return ok({ type: TEXT, content: encodeUtf8(text) });
     }
-    const content = encodeText({ ...record.value, ...(re !== undefined && { re }) });
+    const content = encodeText({ ...checked.value, ...(re !== undefined && { re }) });
     return ok({ type: REFERRING_TEXT, content });
   }
 

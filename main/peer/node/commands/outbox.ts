@@ -8,37 +8,15 @@ import type {
   PeerKey,
   PendingMessage,
   PersonKey,
-  Rejection,
   SendOutcome,
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { HybridClock, keepsWallTime } from '../../../../shared/record/hybrid-clock.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { err, ok } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { RecordRequest, SignedSubmission } from '../../record/record-writer.ts';
-
-/** The refusal for a request that arrives while the peer is closing. */
-export const NOT_READY: PeerError = {
-  code: 'NOT_READY',
-  message: 'This peer closed before the message was stored. It was not sent.',
-  fatal: false,
-};
-
-/** A BAD_COMMAND result. */
-export function badCommand(why: string | Rejection): Result<never, PeerError> {
-  const rejection = typeof why === 'string' ? { message: why } : why;
-  return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
-}
-
-/** {@link badCommand} as a promise. */
-export function badCommandAsync(why: string | Rejection): Promise<SendOutcome> {
-  return Promise.resolve(badCommand(why));
-}
-
-export function onlyAdminsCan(action: string): Promise<SendOutcome> {
-  return badCommandAsync({ reason: 'not-admin', message: `only admins can ${action}` });
-}
+import { NOT_READY } from './command-errors.ts';
 
 export interface SendRequest {
   /** Returned with the answer. */

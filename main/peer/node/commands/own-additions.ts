@@ -15,7 +15,7 @@ import type { Admission } from '../../../../shared/record/membership.ts';
 import { type Payload, payloadOf } from '../../../../shared/record/payload.ts';
 import {
   DELETION,
-  deletionOf,
+  encodeDeletion,
   isAddition,
   DEVICE_DELETION,
 } from '../../../../shared/record/record.ts';
@@ -25,7 +25,8 @@ import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { errorForOlderApps } from './device-commands.ts';
-import { type Outbox, badCommand } from './outbox.ts';
+import { badCommand } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 
 export interface OwnAdditionsDeps {
   readonly group: GroupState;
@@ -44,7 +45,7 @@ const ADDITIONS: ReadonlySet<Payload['kind']> = new Set([
 ]);
 
 function ownDeletionOf(message: MessageId): DeletionRecord {
-  return { type: DELETION, content: deletionOf(message) };
+  return { type: DELETION, content: encodeDeletion(message) };
 }
 
 export class OwnAdditions {
@@ -136,7 +137,8 @@ export class OwnAdditions {
     outbox.flush();
     this.#deleted.add(message);
     const deleted = outbox.send(type, content, ref);
-    for (const addition of this.#take(message)) void outbox.send(DELETION, deletionOf(addition));
+    for (const addition of this.#take(message))
+      void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;
   }
 
@@ -144,7 +146,7 @@ export class OwnAdditions {
   deleteOutdatedPreviews(message: MessageId, text: string): void {
     for (const [id, address] of this.#additions.get(message) ?? []) {
       if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
-      void this.#deps.outbox.send(DELETION, deletionOf(id));
+      void this.#deps.outbox.send(DELETION, encodeDeletion(id));
     }
   }
 
@@ -177,7 +179,7 @@ export class OwnAdditions {
   async #deleteLeftovers(message: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
-    for (const id of this.#take(message)) void outbox.sendSilently(DELETION, deletionOf(id));
+    for (const id of this.#take(message)) void outbox.sendSilently(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -28,7 +28,8 @@ import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
-import { badCommandAsync, type Outbox, badCommand } from './outbox.ts';
+import { badCommandAsync, badCommand } from './command-errors.ts';
+import type { Outbox } from './outbox.ts';
 
 export interface TopicCommandsDeps {
   readonly group: GroupState;

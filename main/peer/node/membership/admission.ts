@@ -234,8 +234,8 @@ export class AdmissionControl {
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       // The peer has to come back with another id, so its invite is not used up now.
-      const isInVain = admission !== null && this.#deps.isRefused(peer);
-      if (isInVain && this.#roster.problemWith(admission, wallNow()) === null) return null;
+      const needsAnotherId = admission !== null && this.#deps.isRefused(peer);
+      if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;

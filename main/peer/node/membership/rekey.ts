@@ -8,7 +8,7 @@ import { createIdentity, identityFromPrivateKey } from '../../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
-import { badCommand } from '../commands/outbox.ts';
+import { badCommand } from '../commands/command-errors.ts';
 import { randomJoinerId } from './ids.ts';
 
 /** The folder's peer must be closed. Resolves with its new id. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
   DELETION,
-  deletionOf,
+  encodeDeletion,
   isErased,
   MEMBER_NAME,
   TEXT,
@@ -63,8 +63,8 @@ test.for(['before', 'after'])(
     const [ada, eve] = [newAuthor(), newAuthor()];
     const [secret, kept] = [say(ada, 'my secret'), say(ada, 'my answer')];
     const deletions = [
-      ada.write(DELETION, deletionOf(secret.id)),
-      ...[secret, kept].map(({ id }) => eve.write(DELETION, deletionOf(id))),
+      ada.write(DELETION, encodeDeletion(secret.id)),
+      ...[secret, kept].map(({ id }) => eve.write(DELETION, encodeDeletion(id))),
     ];
     const { detached, file } = open();
     for (const batch of when === 'before'

@@ -6,7 +6,7 @@ import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { erase } from '../../../../shared/record/erasure.ts';
-import { deletedBy, isControlRecord } from '../../../../shared/record/record.ts';
+import { deletedIdIn, isControlRecord } from '../../../../shared/record/record.ts';
 import { wallNow } from '../../clock.ts';
 import { sha256 } from '../../keys/identity.ts';
 import type { Logger } from '../../logger.ts';
@@ -164,7 +164,7 @@ export class DetachedMessages {
     this.#byId.set(id, message);
     if (after !== null) this.#next.set(after, id);
     if (isControlRecord(body)) this.#controlBytes += body.length;
-    const target = deletedBy(body);
+    const target = deletedIdIn(body);
     if (target !== null) {
       this.#deletions.set(
         target,
@@ -196,7 +196,7 @@ export class DetachedMessages {
     this.#attachable.delete(id);
     if (after !== null && this.#next.get(after) === id) this.#next.delete(after);
     if (isControlRecord(body)) this.#controlBytes -= body.length;
-    const target = deletedBy(body);
+    const target = deletedIdIn(body);
     const deletions = this.#deletions.get(target ?? '');
     deletions?.delete(author);
     if (target !== null && deletions?.size === 0) this.#deletions.delete(target);

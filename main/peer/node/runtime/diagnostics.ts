@@ -89,7 +89,7 @@ export class Diagnostics {
 
   /** Runs all probes. It takes a few seconds. */
   async test(): Promise<readonly Finding[]> {
-    await this.#deps.network.openUp();
+    await this.#deps.network.listenBeyondLoopback();
     const { anywhere, role } = this.#deps.status.current();
     const missed = role === 'joining' ? this.#seeds() : this.#absent();
     const [inward, ...outward] = await Promise.all([

@@ -133,7 +133,7 @@ export class PeerNetwork {
   }
 
   /** Moves from loopback to the configured interface, if the peer has deferred that. */
-  async openUp(): Promise<void> {
+  async listenBeyondLoopback(): Promise<void> {
     if (this.#isLoopbackOnly) {
       this.#isLoopbackOnly = false;
       this.#opening = this.#relisten();

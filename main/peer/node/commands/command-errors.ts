@@ -1,0 +1,25 @@
+/** The errors with which commands are refused. */
+import type { PeerError, Rejection, SendOutcome } from '../../../../shared/model.ts';
+import { err, type Result } from '../../../../shared/result.ts';
+
+/** The refusal for a request that arrives while the peer is closing. */
+export const NOT_READY: PeerError = {
+  code: 'NOT_READY',
+  message: 'This peer closed before the message was stored. It was not sent.',
+  fatal: false,
+};
+
+/** A BAD_COMMAND result. */
+export function badCommand(why: string | Rejection): Result<never, PeerError> {
+  const rejection = typeof why === 'string' ? { message: why } : why;
+  return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
+}
+
+/** {@link badCommand} as a promise. */
+export function badCommandAsync(why: string | Rejection): Promise<SendOutcome> {
+  return Promise.resolve(badCommand(why));
+}
+
+export function onlyAdminsCan(action: string): Promise<SendOutcome> {
+  return badCommandAsync({ reason: 'not-admin', message: `only admins can ${action}` });
+}
