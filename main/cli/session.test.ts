@@ -41,6 +41,8 @@ class FakePeer {
     return this.refusal === null ? ok(this as unknown as Peer) : err(this.refusal);
   }
 
+  readonly mailbox = { finishUploads: () => Promise.resolve() };
+
   async leave(): Promise<void> {
     this.left += 1;
     await this.leaving;
