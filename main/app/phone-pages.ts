@@ -76,7 +76,7 @@ export class PhonePages implements GroupListener {
   }
 
   /** A group may have opened: serves the page again for those that have browser members. */
-  resumeServing(): void {
+  onGroupsChanged(): void {
     const due = this.#stored.data.groups.filter(
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),
     );

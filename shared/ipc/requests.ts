@@ -232,7 +232,7 @@ export const MAILBOX_REQUESTS = {
   chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
   /** Switches the mailbox off for all members, and withdraws its file servers. Admins only. */
   switchMailboxOff: inGroup({}, outcome<null>),
-  /** Like `chooseRelays`, while the mailbox is on. Switching it on with the app's relays does this too, in the background. */
+  /** Probes and names the group's file servers: those in `own`, or else the app's. Admins only, while the mailbox is on. */
   chooseFileServers: inGroup({ own: v.nullable(line) }, outcome<null>),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
   switchFileServersOff: inGroup({}, outcome<null>),

@@ -23,7 +23,7 @@ import type { UnreplicatedCounts } from './unreplicated.ts';
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
   /** Some card may have changed. */
-  readonly resumeServing: () => void;
+  readonly onGroupsChanged: () => void;
   /** A new group could not be opened; its opener has the reason. */
   readonly onRefused?: (group: GroupSession) => void;
   /** A group was removed from the list. */
@@ -224,7 +224,7 @@ export class GroupManager {
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
   changed(): void {
-    if (!this.#ended) for (const listener of this.#listeners) listener.resumeServing();
+    if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged();
   }
 
   /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */

@@ -127,7 +127,7 @@ export class UserState implements GroupListener {
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
-  resumeServing(): void {
+  onGroupsChanged(): void {
     this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery]) if (loaded?.isWaiting) loaded.repair();
   }

@@ -27,7 +27,7 @@ export function ShareDialog({ files, onClose, text }: Props) {
   const [chosen, setChosen] = useState<GroupRef | null>(null);
   const [imports, setImports] = useState(false);
   const exported = files.find(({ name }) => EXPORT_NAME.test(name));
-  // The status comes with the group's snapshot, and so does the draft that the share must not replace.
+  // Waits for the group's snapshot, so that the share does not overwrite the saved draft.
   const isShown = useChat(
     ({ app, phase, status }) => app.selected === chosen && phase.kind === 'open' && status !== null,
   );

@@ -30,12 +30,12 @@ export class PushSubscriptions implements GroupListener {
 
   attach(folder: string, { push }: Peer): void {
     this.#peers.set(folder, { push, given: '' });
-    this.resumeServing();
+    this.onGroupsChanged();
   }
 
   take(message: PushTargetMessage): void {
     this.#page = message;
-    this.resumeServing();
+    this.onGroupsChanged();
   }
 
   /** Whether the user expects notifications of this group that no member can push. */
@@ -48,7 +48,7 @@ export class PushSubscriptions implements GroupListener {
     return others.length > 0 && !canBeRung;
   }
 
-  resumeServing(): void {
+  onGroupsChanged(): void {
     if (this.#page === null) return;
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();

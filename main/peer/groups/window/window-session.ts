@@ -106,7 +106,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
   /** Errors that came while their group was not on screen. */
-  readonly #notices = new Map<GroupRef, PeerError>();
+  readonly #unseenErrors = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
   #prefill: Prefill;
   #start: StartView;
@@ -124,19 +124,23 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.composer = new ComposerState({
       manager,
       store,
-      onDraftChanged: () => this.resumeServing(),
+      onDraftChanged: () => this.onGroupsChanged(),
       onEarlyChanged: () => {
         options.user.onEarlyChanged();
         this.#emitAppView();
       },
     });
-    this.listings = new MessageListings({ manager, store, onOutdated: () => this.resumeServing() });
+    this.listings = new MessageListings({
+      manager,
+      store,
+      onOutdated: () => this.onGroupsChanged(),
+    });
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     this.#prefill = prefill;
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
     this.#start = { proposed, invite: '', isCopied: false, error: null, version };
     manager.subscribe(this);
-    store.damage.subscribe(() => this.resumeServing());
+    store.damage.subscribe(() => this.onGroupsChanged());
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
@@ -191,8 +195,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const group = manager.get(ref);
     if (group === null) return null;
     const view = group.snapshot();
-    const notice = this.#notices.get(ref) ?? null;
-    this.#notices.delete(ref);
+    const notice = this.#unseenErrors.get(ref) ?? null;
+    this.#unseenErrors.delete(ref);
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
     if (view.status !== null && topic === undefined)
@@ -390,7 +394,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     // Timers stand still in a frozen page, so a mute may have ended meanwhile.
-    if (isVisible) this.resumeServing();
+    if (isVisible) this.onGroupsChanged();
     this.#watch();
   }
 
@@ -443,7 +447,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
     if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
-      this.#notices.set(ref, event.payload);
+      this.#unseenErrors.set(ref, event.payload);
       return;
     }
     // Clock skew affects all groups, so it is shown in the selected one.
@@ -460,7 +464,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   /** Schedules a card update. */
-  resumeServing(): void {
+  onGroupsChanged(): void {
     this.#cardsDue.within(cardsMs);
   }
 
@@ -533,7 +537,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const { accountName, store } = this.#options;
     const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
     this.#start = { ...this.#start, proposed };
-    this.resumeServing();
+    this.onGroupsChanged();
     return proposed;
   }
 

@@ -205,7 +205,7 @@ export class MessageCommands implements MessageHandlers {
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
-    if (!isLinkPreview(added.preview)) return badCommand('no checked can have this preview');
+    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
       return badCommand('not everybody can read previews until messages are final again');
