@@ -58,7 +58,7 @@ export function acceptWorkers(workers: Workers, newFolder: () => string): void {
       wasTruncated: false,
     };
     port.post({ kind: 'open', view: 1, ...source });
-    port.post({ kind: 'final', view: 1, upTo: 2 });
+    port.post({ kind: 'commit-to', view: 1, upTo: 2 });
     port.post({ kind: 'close', view: 1, token: 2 });
     expect(await repliesUntil(port, 'answered')).toMatchObject([
       { kind: 'changed', change: { isFresh: true, places: 0 } },

@@ -17,7 +17,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
       mailbox: new RelaySupply({ allowed: [relay.url], candidates: [], log: SILENT }),
     });
   const [ada, ...pages] = await Promise.all(
-    ['Ada', 'Invited', 'Ignored', 'Muted', 'Accepted', 'SentElsewhere'].map(open),
+    ['Ada', 'Invited', 'Ignored', 'Muted', 'Accepted', 'Answered'].map(open),
   );
   await meet('Choir', ada, ...pages);
   const choir = peerIn(ada, 'Choir');
@@ -57,7 +57,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   await reply('Muted', 'accept');
   valueOf(await writeTo(ada, 'Choir', 'Invited'));
   await reply('Accepted', 'accept');
-  const chat = await reply('SentElsewhere', 'accept');
+  const chat = await reply('Answered', 'accept');
   ada.session.composer.sendEarly({ group: ada.session.selected ?? '', text: 'Yes, on Friday' });
   await until(() => {
     const shown = service.received.map(({ endpoint, text }) => {
@@ -66,7 +66,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
     });
     expect(shown.toSorted()).toEqual([
       `Accepted < Ada: ${t.direct.pushed.accepted}`,
-      'SentElsewhere < Ada: Yes, on Friday',
+      'Answered < Ada: Yes, on Friday',
       `Invited < Ada: ${t.direct.pushed.invited}`,
     ]);
   });
