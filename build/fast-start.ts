@@ -23,8 +23,9 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
   const groups = [
     // The launchers start the worker threads before they load anything large.
     { name: 'worker-thread', test: /[\\/]worker-thread\.ts$/ },
-    // The services that load after the first screen share these two small modules.
-    { name: 'services', test: /[\\/]peer[\\/](?:json-document|reconciler)\.ts$/ },
+    { name: 'json-document', test: /[\\/]peer[\\/]json-document\.ts$/ },
+    // The services that load after the first screen share these small modules.
+    { name: 'services', test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|running-group)\.ts$/ },
     { name: chunkByPrograms(roots), debugName: 'programs' },
   ];
   return { groups, includeDependenciesRecursively: false };
