@@ -47,7 +47,7 @@ test.runIf(hasInterface)(
     for (const app of [phone.app, ben])
       await expect.poll(() => shownTexts({ app })).toEqual(['Who brings bread?', 'I do']);
 
-    // The whole picture, not its preview, and without a reload.
+    // The whole picture, not its thumbnail, and without a reload.
     await pastePicture(phone.app, { type: 'image/png' });
     await phone.say('');
     await expect.poll(() => pictureSizes(phone.app)).toEqual(['1200 × 800']);

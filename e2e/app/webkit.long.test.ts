@@ -96,7 +96,7 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
     await phone.click(t.composer.send);
     const file = await receivedFile(ada, 'picture');
     expect(file).toMatchObject({ width: 1200, height: 900 });
-    expect(sizeOfWebp(file.preview)).toEqual({ width: 256, height: 192 });
+    expect(sizeOfWebp(file.thumbnail)).toEqual({ width: 256, height: 192 });
     await expect.poll(() => pictureWidths(phone, '[role=log]')).toContain(1200);
     await phone.saveScreenshot('webkit-here-5-photo-sent');
     expect(ada.status().members).toHaveLength(2);
@@ -143,7 +143,7 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
     await phone.saveScreenshot('webkit-mail-7-recording');
     await phone.click(t.composer.send);
     const file = await receivedFile(ada, 'sound');
-    expect(sizeOfWebp(file.preview)).toEqual({ width: 256, height: 32 });
+    expect(sizeOfWebp(file.thumbnail)).toEqual({ width: 256, height: 32 });
     expect(file.size).toBeGreaterThan(1_000);
     await phone.saveScreenshot('webkit-mail-8-voice');
 

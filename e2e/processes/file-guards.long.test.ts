@@ -94,7 +94,7 @@ async function claimEverything(link: RawPeer): Promise<void> {
 }
 
 function inventedFiles(group: string, by: Identity): readonly Message[] {
-  const picture = { media: 'picture', width: 4, height: 3, preview: new Uint8Array(0) } as const;
+  const picture = { media: 'picture', width: 4, height: 3, thumbnail: new Uint8Array(0) } as const;
   const wishes = Array.from({ length: 6 }, (_, i) => {
     const digest = randomBytes(32).toString('hex');
     const file = { ...picture, digest, size: 9_000_000, name: `${i}.jpg` };

@@ -80,7 +80,7 @@ async function sendCopy(
   const { size } = intake;
   const digest = await intake.end();
   const name = sanitiseFileName(basename(path));
-  const file = { digest, size, ...copied, name, preview: new Uint8Array(0) };
+  const file = { digest, size, ...copied, name, thumbnail: new Uint8Array(0) };
   return peer.messages.sendFile(file, options, ref);
 }
 

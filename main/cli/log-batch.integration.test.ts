@@ -28,12 +28,12 @@ test('a running peer exports its pending messages as a closed one does, and send
   const intake = await peer.files.take();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
-  const picture = { media: 'picture', width: 1, height: 1, preview: THUMBNAIL } as const;
+  const picture = { media: 'picture', width: 1, height: 1, thumbnail: THUMBNAIL } as const;
   const file = { ...picture, digest, size: 5, name: 'lake.webp' };
   valueOf(await peer.messages.sendFile(file, { text: 'the lake' }));
   const sent = pendingIn(must(await logBatchOf(peer, 1), 'it has a group'));
   expect(sent.at(-1)?.payload).toMatchObject({
-    file: { name: 'lake.webp', preview: { length: 0 } },
+    file: { name: 'lake.webp', thumbnail: { length: 0 } },
   });
 
   const exported = async (): Promise<string> => {

@@ -48,7 +48,7 @@ function withoutThumbnail(message: PendingMessage): PendingMessage {
     return { ...message, payload: { ...payload, picture: NO_PICTURE } };
   if (payload.kind !== 'text' || payload.file === undefined || isVoice(payload.file))
     return message;
-  return { ...message, payload: { ...payload, file: { ...payload.file, preview: NO_PICTURE } } };
+  return { ...message, payload: { ...payload, file: { ...payload.file, thumbnail: NO_PICTURE } } };
 }
 
 function base64(bytes: Uint8Array): string {

@@ -58,7 +58,7 @@ export function taskRows(): readonly Row[] {
 
 function fileOf(name: string, media: Attachment['media']): Attachment {
   const [width, height] = media === 'picture' ? [1200, 800] : [0, 0];
-  return { digest: name, size: 2_400_000, media, width, height, name, preview: new Uint8Array() };
+  return { digest: name, size: 2_400_000, media, width, height, name, thumbnail: new Uint8Array() };
 }
 
 /** Three pictures of another member, and two of the user. */

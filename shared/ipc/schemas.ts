@@ -70,7 +70,7 @@ export const fileMetadataFields = {
   /** Display size in pixels; 0 if unknown. */
   width: integer(0, PIXELS_MAX),
   height: integer(0, PIXELS_MAX),
-  preview: bytes(THUMBNAIL_BYTES_MAX),
+  thumbnail: bytes(THUMBNAIL_BYTES_MAX),
 };
 
 export const linkPreview = v.strictObject({

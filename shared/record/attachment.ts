@@ -1,7 +1,7 @@
 /**
  * Encoding of a file attachment in a record. The file's bytes are transferred between peers outside the log.
  *
- * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · preview 2+n`
+ * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · thumbnail 2+n`
  */
 import { isFileName } from '../files/names.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
@@ -25,8 +25,8 @@ export interface Attachment {
   readonly width: number;
   readonly height: number;
   readonly name: string;
-  /** A WebP thumbnail; empty if there is none. */
-  readonly preview: Uint8Array;
+  /** WebP; empty if there is none. */
+  readonly thumbnail: Uint8Array;
 }
 
 /** The largest width or height that a record can encode. */
@@ -50,8 +50,8 @@ export const REDUCED_BYTES_MAX = 24 * 1024;
 export const REDUCED_PIXELS_MAX = 1024;
 
 /** Whether this is a voice message. Its thumbnail is a waveform. */
-export function isVoice({ media, preview }: Pick<Attachment, 'media' | 'preview'>): boolean {
-  return media === 'sound' && preview.length > 0;
+export function isVoice({ media, thumbnail }: Pick<Attachment, 'media' | 'thumbnail'>): boolean {
+  return media === 'sound' && thumbnail.length > 0;
 }
 
 export function writeAttachment(w: ByteWriter, file: Attachment): void {
@@ -63,8 +63,8 @@ export function writeAttachment(w: ByteWriter, file: Attachment): void {
   w.u16(file.height);
   w.u8(name.length);
   w.bytes(name);
-  w.u16(file.preview.length);
-  w.bytes(file.preview);
+  w.u16(file.thumbnail.length);
+  w.bytes(file.thumbnail);
 }
 
 /** Fails the reader on a truncated or invalid attachment. */
@@ -72,12 +72,20 @@ export function readAttachment(r: ByteReader): Attachment {
   const [size, digest, media] = [r.u53(), r.key(), MEDIA[r.u8()]];
   const [width, height] = [r.u16(), r.u16()];
   const name = decodeUtf8(r.bytes(r.u8())) ?? '';
-  const preview = r.bytes(r.u16());
+  const thumbnail = r.bytes(r.u16());
   if (size > FILE_BYTES_MAX) r.fail('file too large');
   if (media === undefined) r.fail('unknown media');
   if (!isFileName(name)) r.fail('bad name of a file');
-  if (!isValidThumbnail(preview)) r.fail('bad preview');
-  return { digest, size, media: media ?? 'file', width, height, name, preview: preview.slice() };
+  if (!isValidThumbnail(thumbnail)) r.fail('bad thumbnail');
+  return {
+    digest,
+    size,
+    media: media ?? 'file',
+    width,
+    height,
+    name,
+    thumbnail: thumbnail.slice(),
+  };
 }
 
 /** Whether these bytes are valid as a thumbnail in a record. */

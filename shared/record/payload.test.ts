@@ -38,7 +38,7 @@ const photo = {
   width: 4032,
   height: 3024,
   name: 'Hütte 🛖.jpg',
-  preview: webp(64, 48),
+  thumbnail: webp(64, 48),
 } as const;
 
 /** The header of a small WebP picture. */
@@ -107,12 +107,12 @@ test.each([
     record(FILE, encodeFile({ file: { ...photo, name: 'photo\u202egpj.exe' }, text: '' })),
   ],
   [
-    'a preview that is large',
-    record(FILE, encodeFile({ file: { ...photo, preview: webp(257, 20) }, text: '' })),
+    'a thumbnail that is large',
+    record(FILE, encodeFile({ file: { ...photo, thumbnail: webp(257, 20) }, text: '' })),
   ],
   [
-    'a preview that is no picture',
-    record(FILE, encodeFile({ file: { ...photo, preview: utf8('<svg/>') }, text: '' })),
+    'a thumbnail that is no picture',
+    record(FILE, encodeFile({ file: { ...photo, thumbnail: utf8('<svg/>') }, text: '' })),
   ],
   [
     'a file beyond 4 GB',

@@ -133,7 +133,7 @@ test('a reduced picture counts only from the author of a picture, and goes when 
     name: 'a',
     width: 1,
     height: 1,
-    preview: picture,
+    thumbnail: picture,
   } as const;
   const photo = { ...plain, file };
   const after = (what: MessageRowContent, ...changes: MessageChange[]) =>

@@ -91,14 +91,14 @@ const photo = {
   width: 4000,
   height: 3000,
   name: 'Hütte 🛖.jpg',
-  preview: Buffer.from(`RIFF    WEBPVP8X${'\0'.repeat(8)}?\0\0?\0\0${'x'.repeat(30)}`, 'latin1'),
+  thumbnail: Buffer.from(`RIFF    WEBPVP8X${'\0'.repeat(8)}?\0\0?\0\0${'x'.repeat(30)}`, 'latin1'),
 } as const;
 
 const preview = {
   address: 'https://hütte.example/zimmer?nacht=2#preise',
   title: 'Hütte Łąka – Zimmer 🛖',
   site: 'Alpenhütten',
-  picture: photo.preview,
+  picture: photo.thumbnail,
 };
 const bare = { address: 'https://a.example', title: 'A', site: '', picture: NOTHING };
 
@@ -139,7 +139,7 @@ export function records(): FuzzTarget {
     record(REACTION, encodeReaction({ message: idOf(4), emoji: '👩🏽‍💻', isOn: true })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview })),
     record(LINK_PREVIEW, encodeLinkPreview({ message: idOf(4), preview: bare })),
-    record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.preview })),
+    record(REDUCED_PICTURE, encodeReducedPicture({ message: idOf(4), picture: photo.thumbnail })),
     record(FEATURES, encodeFeatures(6)),
     record(HIDING, encodeHiding({ message: idOf(4), isHidden: true })),
     ...listsAndTopics(),

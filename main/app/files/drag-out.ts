@@ -5,7 +5,7 @@
 import { nativeImage, type WebContents } from 'electron';
 import { takeHold } from '../security/user-activation.ts';
 
-/** Size of the generic drag icon, pixels. A preview of the file would mean decoding untrusted content. */
+/** Size of the generic drag icon, pixels. A thumbnail of the file would mean decoding untrusted content. */
 const SHEET = { width: 24, height: 32 };
 const [PAPER, EDGE] = [250, 110];
 

@@ -220,7 +220,7 @@ test.each([
     ...photo,
     media: 'picture',
     name: 'Hütte.jpg',
-    preview: new Uint8Array(0),
+    thumbnail: new Uint8Array(0),
   } as const;
   const body = unsigned(FILE, encodeFile({ file, text }));
   terminal.showFinal(chain(epoch(4, 2), [{ ...messageOf(1, 2), body }]));

@@ -459,7 +459,7 @@ test('a file is dropped if its caption is too long', async () => {
   const intake = await files.take();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
-  const media = { media: 'file', width: 0, height: 0, preview: new Uint8Array(0) } as const;
+  const media = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;
   const file = { ...media, digest, size: 5, name: 'photo' };
   const text = 'x'.repeat(100_000);
   expect(await speech.sendFile(file, { text })).toMatchObject({ error: { code: 'TOO_LONG' } });

@@ -90,7 +90,7 @@ async function stop(id: number): Promise<void> {
 
 function record(author: number, digest: string, size: number): Message {
   const file = { digest, size, name: 'a', media: 'file', width: 0, height: 0 } as const;
-  const content = encodeFile({ file: { ...file, preview: new Uint8Array(0) }, text: '' });
+  const content = encodeFile({ file: { ...file, thumbnail: new Uint8Array(0) }, text: '' });
   const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
   const body = encodeRecord({ type: FILE, salt: new Uint8Array(16), content }, proof);
   const message = { ...messageOf(log.length + 1, author), sentAt: Date.now(), body };

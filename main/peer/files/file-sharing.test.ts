@@ -22,7 +22,7 @@ import { FileSharing } from './file-sharing.ts';
 
 const film: Attachment = {
   ...{ digest: 'cd'.repeat(32), size: 500_000_000, name: 'film.mp4' },
-  ...{ media: 'video', width: 0, height: 0, preview: new Uint8Array(0) },
+  ...{ media: 'video', width: 0, height: 0, thumbnail: new Uint8Array(0) },
 };
 
 const self = 9;

@@ -162,7 +162,7 @@ class Author {
       width: 3,
       height: 2,
     } as const;
-    const content = encodeFile({ text, file: { ...file, name, preview: new Uint8Array(0) } });
+    const content = encodeFile({ text, file: { ...file, name, thumbnail: new Uint8Array(0) } });
     return this.#write(FILE, content);
   }
 

@@ -39,7 +39,7 @@ test('two browsers share texts and a file through the host, and return with it',
   const intake = await ann.files.take();
   await intake?.add(new Uint8Array(size).fill(7));
   const digest = (await intake?.end()) ?? '';
-  const file = { media: 'file', width: 0, height: 0, preview: new Uint8Array(0) } as const;
+  const file = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;
   const sending = ann.messages.sendFile({ ...file, digest, size, name: 'notes' }, { text: '' });
   const message = await finalAt(bob, valueOf(await sending));
   await until(() => expect(bob.files.stateOf(message)).toMatchObject({ here: size }));

@@ -171,12 +171,12 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
 function CardBody({ facts, file, isLost }: DraftAttachment) {
   if (isLost) return <NamedFile name={file.name} words={t.files.isLost} />;
   if (facts?.media === 'sound') return <DraftAudio facts={facts} file={file} />;
-  if (facts !== null && facts.preview.length > 0) {
+  if (facts !== null && facts.thumbnail.length > 0) {
     const words = t.files.named(t.files.media[facts.media], file.name);
     return (
       <img
-        src={thumbnailDataUrl(facts.preview)}
-        data-opaque={isOpaqueWebp(facts.preview)}
+        src={thumbnailDataUrl(facts.thumbnail)}
+        data-opaque={isOpaqueWebp(facts.thumbnail)}
         alt={words}
       />
     );

@@ -125,7 +125,7 @@ test('forwarding needs all files downloaded, and a retry sends nothing twice', a
     height: 0,
     name: 'map.pdf',
   } as const;
-  const withFile = textRow(7, { text: 'The map', file: { ...file, preview: new Uint8Array() } });
+  const withFile = textRow(7, { text: 'The map', file: { ...file, thumbnail: new Uint8Array() } });
   fake.answers.snapshot = snapshot({ conversation: conversationOf([...rows, withFile]) });
   const refusal = { code: 'DISK', message: 'No room.', fatal: false } as const;
   let here = 1;

@@ -54,7 +54,7 @@ function Picture(props: AttachmentStateProps) {
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   // The browser may drop the decoded pixels at any time, so the stand-in stays wherever it cannot show through.
-  const isBacked = isOpaqueWebp(file.preview);
+  const isBacked = isOpaqueWebp(file.thumbnail);
   const { drawn, onError, onLoad } = useDrawn(url, isBacked);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);
@@ -67,7 +67,7 @@ function Picture(props: AttachmentStateProps) {
       {...dragOut}
     >
       {(drawn !== 'yes' || isBacked) && <StandIn file={file} reducedUrl={reducedUrl} />}
-      {file.preview.length === 0 && isMissing && reducedUrl === null && (
+      {file.thumbnail.length === 0 && isMissing && reducedUrl === null && (
         <ImageIcon className="picture-placeholder" size={32} aria-hidden />
       )}
       {(isMissing || (isDownloaded(state) && drawn !== 'never')) && (
@@ -116,6 +116,6 @@ function StandIn({
   reducedUrl,
 }: Pick<AttachmentProps, 'file'> & { readonly reducedUrl: string | null }) {
   if (reducedUrl !== null) return <img className="picture-reduced" src={reducedUrl} alt="" />;
-  if (file.preview.length === 0) return null;
-  return <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />;
+  if (file.thumbnail.length === 0) return null;
+  return <img className="picture-thumbnail" src={thumbnailDataUrl(file.thumbnail)} alt="" />;
 }

@@ -25,8 +25,8 @@ export function mediaFrameStyle({
 }
 
 /** Data URL for the thumbnail embedded in a record. */
-export function thumbnailDataUrl(preview: Uint8Array): string {
-  return `data:image/webp;base64,${btoa(String.fromCharCode(...preview))}`;
+export function thumbnailDataUrl(thumbnail: Uint8Array): string {
+  return `data:image/webp;base64,${btoa(String.fromCharCode(...thumbnail))}`;
 }
 
 /** Data URL for a message's reduced picture; null if it has none. */

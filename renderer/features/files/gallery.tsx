@@ -227,15 +227,15 @@ const Tile = memo(function Tile(props: {
       onClick={() => onChoose(id)}
       onKeyDown={(event) => move(event, columns)}
     >
-      {file.preview.length > 0 && (
+      {file.thumbnail.length > 0 && (
         <img
-          src={thumbnailDataUrl(file.preview)}
-          data-opaque={isOpaqueWebp(file.preview)}
+          src={thumbnailDataUrl(file.thumbnail)}
+          data-opaque={isOpaqueWebp(file.thumbnail)}
           alt=""
           draggable={false}
         />
       )}
-      {(file.preview.length === 0 || file.media === 'video') && <Icon size={20} aria-hidden />}
+      {(file.thumbnail.length === 0 || file.media === 'video') && <Icon size={20} aria-hidden />}
     </button>
   );
 });

@@ -37,7 +37,7 @@ const OPAQUE = webp('\x20');
 const TRANSPARENT = webp('\x30');
 
 /** Shows one downloaded picture for each caption. The test decides when a picture is read and decoded. */
-function onPhone(captions: readonly string[], preview = OPAQUE, part: Partial<PeerStatus> = {}) {
+function onPhone(captions: readonly string[], thumbnail = OPAQUE, part: Partial<PeerStatus> = {}) {
   const matchMedia = window.matchMedia.bind(window);
   vi.spyOn(window, 'matchMedia').mockImplementation((query) =>
     matchMedia(query === '(pointer: coarse)' ? '(min-width: 0px)' : query),
@@ -53,7 +53,7 @@ function onPhone(captions: readonly string[], preview = OPAQUE, part: Partial<Pe
     width: 3,
     height: 2,
     name: 'a.jpg',
-    preview,
+    thumbnail,
   } as const;
   const state = {
     ...file,

@@ -128,7 +128,7 @@ function useLaterNote({ file, reduced, state }: TransferProps): string {
   const awaited = useChat(({ status }) => awaitedHolders(status, state));
   const byMail = describeMailWait(state);
   if (byMail !== null) return byMail;
-  const hasCopy = reduced !== undefined || file.preview.length > 0;
+  const hasCopy = reduced !== undefined || file.thumbnail.length > 0;
   if (hasCopy) return t.files.fullSizeLater(awaited);
   return awaited === '' ? t.files.notYet : t.files.pictureLater(awaited);
 }

@@ -29,7 +29,7 @@ const FILE = {
   name: 'form.pdf',
   width: 0,
   height: 0,
-  preview: new Uint8Array(0),
+  thumbnail: new Uint8Array(0),
 };
 const PHOTO = { ...FILE, media: 'picture', width: 4, height: 3 };
 const WHOLE = {

@@ -83,7 +83,7 @@ test('a message in the mailbox whose file is only here has one status', async ()
     name: 'film.mkv',
     width: 0,
     height: 0,
-    preview: new Uint8Array(0),
+    thumbnail: new Uint8Array(0),
   };
   const row = textRow(1, { author: keyOf(1), file });
   const fake = createFakeBridge({

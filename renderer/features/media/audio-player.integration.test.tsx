@@ -18,7 +18,7 @@ afterEach(cleanup);
 test('a voice message that a browser cannot fetch says why only after play is pressed', async () => {
   const file = {
     ...{ digest: '07'.repeat(32), size: 9, name: 'voice.webm', media: 'sound' as const },
-    ...{ width: 0, height: 0, preview: Uint8Array.of(1) },
+    ...{ width: 0, height: 0, thumbnail: Uint8Array.of(1) },
   };
   const state = {
     ...{ ...file, here: 0, isWanted: true, sources: 0, isHeldBack: false },

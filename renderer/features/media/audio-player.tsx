@@ -161,7 +161,7 @@ function useLength(address: string | null): Length {
 interface SoundPlayerProps {
   /** Null until the file is downloaded. */
   readonly address: string | null;
-  readonly file: Pick<Attachment, 'media' | 'name' | 'preview'>;
+  readonly file: Pick<Attachment, 'media' | 'name' | 'thumbnail'>;
   readonly length: number | null;
   /** Not played on this computer yet. */
   readonly isNew?: boolean;
@@ -262,7 +262,7 @@ function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
   const { address, at, file, isTabbable, length, onPlay } = props;
   const style = {
     '--played': `${length === null ? 0 : (100 * at) / length}%`,
-    ...(isVoice(file) && { '--wave': `url("${thumbnailDataUrl(file.preview)}")` }),
+    ...(isVoice(file) && { '--wave': `url("${thumbnailDataUrl(file.thumbnail)}")` }),
   } as CSSProperties;
   const go = (to: number): void => {
     if (usePlayer.getState().address !== address) onPlay();

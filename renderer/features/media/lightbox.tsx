@@ -132,7 +132,7 @@ function LightboxContent(props: AttachmentProps) {
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
-  const thumbnail = file.preview.length > 0 ? thumbnailDataUrl(file.preview) : null;
+  const thumbnail = file.thumbnail.length > 0 ? thumbnailDataUrl(file.thumbnail) : null;
   const Progress = file.media === 'picture' ? MissingPictureHint : DownloadProgress;
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
@@ -178,7 +178,7 @@ function LightboxContent(props: AttachmentProps) {
     <>
       {thumbnail !== null && (
         <img
-          className="viewer-preview"
+          className="viewer-thumbnail"
           src={reducedUrl ?? thumbnail}
           alt={words}
           draggable={false}

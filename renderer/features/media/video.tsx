@@ -49,8 +49,8 @@ export function Video(props: AttachmentStateProps) {
       // While the controls are shown, dragging seeks instead of dragging the file out.
       {...(!isOn && dragOut)}
     >
-      {file.preview.length > 0 && (
-        <img className="picture-preview" src={thumbnailDataUrl(file.preview)} alt="" />
+      {file.thumbnail.length > 0 && (
+        <img className="picture-thumbnail" src={thumbnailDataUrl(file.thumbnail)} alt="" />
       )}
       {isHere && (
         <VideoPlayer

@@ -46,7 +46,7 @@ export function ZoomedPicture(
           <img
             ref={picture}
             data-drawn={drawn === 'yes'}
-            data-opaque={isOpaqueWebp(file.preview)}
+            data-opaque={isOpaqueWebp(file.thumbnail)}
             src={url}
             alt={props.words}
             style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}

@@ -28,7 +28,7 @@ const file = {
   name: 'film.mkv',
   width: 0,
   height: 0,
-  preview: new Uint8Array(0),
+  thumbnail: new Uint8Array(0),
 } as const;
 const whole: FileState = {
   ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },

@@ -30,7 +30,7 @@ test.each([
   [new Uint8Array(0), t.files.pictureLater],
 ])(
   'a picture out of reach opens in the viewer, which names who has it; a download is a ring (%#)',
-  async (preview, note) => {
+  async (thumbnail, note) => {
     const file = {
       digest: 'd',
       size: 9,
@@ -38,7 +38,7 @@ test.each([
       name: 'hut.jpg',
       width: 800,
       height: 600,
-      preview,
+      thumbnail,
     } as const;
     const missing: FileState = {
       ...{ digest: 'd', size: 9, here: 0, sources: 0, repairs: 0, holders: [keyOf(2)] },
@@ -60,7 +60,7 @@ test.each([
     await userEvent.click(screen.getByRole('button', { name: /hut\.jpg/ }));
     const viewer = within(await screen.findByRole('dialog'));
     await viewer.findByText(note('Ben Okafor'));
-    expect(viewer.queryAllByRole('img', { name: /hut\.jpg/ })).toHaveLength(preview.length);
+    expect(viewer.queryAllByRole('img', { name: /hut\.jpg/ })).toHaveLength(thumbnail.length);
 
     act(() => fake.emit('file-changed', { ...missing, sources: 1, here: 3 }));
     const row = within(screen.getByRole('article'));

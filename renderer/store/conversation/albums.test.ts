@@ -6,7 +6,7 @@ import { conversationIn } from './conversation.ts';
 
 const file = {
   ...{ digest: '07'.repeat(32), size: 9, media: 'picture', width: 3, height: 2, name: 'a.jpg' },
-  preview: new Uint8Array(0),
+  thumbnail: new Uint8Array(0),
 } as const;
 
 /** Notation: the line's length, `›` if more pictures follow in the line, and the column. */

@@ -5,9 +5,9 @@ import { conversationOf, keyOf, snapshot, textRow } from '../../testing/samples.
 import { createChatStore } from '../chat-store.ts';
 import { rowAt, type TextRow } from './rows.ts';
 
-const preview = new Uint8Array(0);
+const thumbnail = new Uint8Array(0);
 const size = { width: 4, height: 3, size: 1 };
-const file = { name: 'a.jpg', media: 'picture', digest: 'aa', preview, ...size } as const;
+const file = { name: 'a.jpg', media: 'picture', digest: 'aa', thumbnail, ...size } as const;
 
 /** Rows 1 to 9 and 250 are texts. Ben's album fills 10 to 247, and his next one starts with a caption at 248. */
 function row(place: number) {

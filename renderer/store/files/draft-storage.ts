@@ -74,7 +74,7 @@ export class DraftAttachmentStorage {
     const { facts, file, group, id, isRecording, isUnchanged, topic } = stored.file;
     this.#stored.set(id, stored);
     const { name, size, type } = file;
-    const wave = isRecording && facts !== null ? [...facts.preview] : null;
+    const wave = isRecording && facts !== null ? [...facts.thumbnail] : null;
     const { key } = stored;
     this.#await(
       this.#requests.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),

@@ -26,7 +26,7 @@ import {
 
 export type AttachmentMetadata = Pick<
   Attachment,
-  'height' | 'media' | 'name' | 'preview' | 'width'
+  'height' | 'media' | 'name' | 'thumbnail' | 'width'
 > & {
   /** Shown to the sender only, never stored in a record. Absent for the app's own recordings. */
   readonly metadata?: StripOutcome;
@@ -62,10 +62,10 @@ export async function probeAttachment(file: File): Promise<AttachmentMetadata> {
     // Applies the Exif orientation.
     const picture = await createImageBitmap(body);
     const { height, width } = picture;
-    const preview = await createThumbnail(picture);
+    const thumbnail = await createThumbnail(picture);
     picture.close();
     if (Math.max(width, height) > PIXELS_MAX) return other;
-    return { ...other, media: 'picture', width, height, preview };
+    return { ...other, media: 'picture', width, height, thumbnail };
   } catch {
     // The picture is corrupt, but can still be sent as a plain file.
     return other;
@@ -79,7 +79,7 @@ export function plainFileMetadata({ name }: Pick<File, 'name'>): AttachmentMetad
     media: 'file',
     width: 0,
     height: 0,
-    preview: NO_THUMBNAIL,
+    thumbnail: NO_THUMBNAIL,
   };
 }
 

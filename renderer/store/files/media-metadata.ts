@@ -10,7 +10,7 @@ const FRAME_AT = 1;
 /** Timeout for the first frame, which a corrupt file may never yield, milliseconds. */
 const TIMEOUT_MS = 20_000;
 
-const FILE = { media: 'file', width: 0, height: 0, preview: NO_THUMBNAIL } as const;
+const FILE = { media: 'file', width: 0, height: 0, thumbnail: NO_THUMBNAIL } as const;
 
 /**
  * A video that Chromium cannot decode is still sent as a video, since other members may be able to. Unplayable audio is
@@ -20,7 +20,7 @@ export async function probePlayableMedia(
   file: Blob,
   probed: Probed,
 ): Promise<Omit<AttachmentMetadata, 'name'>> {
-  const undecoded = probed.media === 'video' ? { ...probed, preview: NO_THUMBNAIL } : null;
+  const undecoded = probed.media === 'video' ? { ...probed, thumbnail: NO_THUMBNAIL } : null;
   const address = URL.createObjectURL(file);
   const player = document.createElement('video');
   player.muted = true;
@@ -36,9 +36,9 @@ export async function probePlayableMedia(
     player.currentTime = Math.min(FRAME_AT, duration / 2);
     await next(player, 'seeked');
     const frame = await createImageBitmap(player);
-    const preview = await createThumbnail(frame);
+    const thumbnail = await createThumbnail(frame);
     frame.close();
-    return { media: 'video', width, height, preview };
+    return { media: 'video', width, height, thumbnail };
   } catch {
     return undecoded ?? FILE;
   } finally {

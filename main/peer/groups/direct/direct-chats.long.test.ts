@@ -25,7 +25,7 @@ const FILE = {
   media: 'file',
   width: 0,
   height: 0,
-  preview: new Uint8Array(0),
+  thumbnail: new Uint8Array(0),
 } as const;
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));

@@ -62,7 +62,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
       media: 'picture',
       width: 1,
       height: 1,
-      preview: THUMBNAIL,
+      thumbnail: THUMBNAIL,
     } as const;
     valueOf(await messages.sendFile(file, { text: 'the lake' }));
     return valueOf(await messages.sendMessage('a mistake'));
@@ -71,7 +71,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
     const [photo] = history
       .pending()
       .flatMap(({ payload }) => (payload.kind === 'text' && payload.file ? [payload.file] : []));
-    expect(Uint8Array.from(photo.preview)).toEqual(THUMBNAIL);
+    expect(Uint8Array.from(photo.thumbnail)).toEqual(THUMBNAIL);
     valueOf(await topics.openTopic({ name: 'Food' }));
     valueOf(await messages.sendMessage('fine', { re: text }));
   });

@@ -164,7 +164,7 @@ export class MessageCommands implements MessageHandlers {
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
     if (!isFileName(file.name)) return badCommand('a file can’t have this name');
-    if (!isValidThumbnail(file.preview)) return badCommand('a preview is a small WebP picture');
+    if (!isValidThumbnail(file.thumbnail)) return badCommand('a thumbnail is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
       return badCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({ ...checked.value, file, ...(re !== undefined && { re }) });

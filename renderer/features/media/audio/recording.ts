@@ -92,7 +92,7 @@ export class Recording {
 }
 
 export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMetadata {
-  return { name, media: 'sound', width: 0, height: 0, preview: wave };
+  return { name, media: 'sound', width: 0, height: 0, thumbnail: wave };
 }
 
 /** Records until the recorder is stopped or its stream ends. */

@@ -21,7 +21,7 @@ export async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
   };
   return valueOf(
     await peer.messages.sendFile(
-      { ...file, width: 0, height: 0, preview: new Uint8Array(0) },
+      { ...file, width: 0, height: 0, thumbnail: new Uint8Array(0) },
       { text: '' },
     ),
   );

@@ -14,13 +14,13 @@ export async function sendPhoto(
 ): Promise<MessageId> {
   const intake = must(await peer.files.take(), 'the group is open');
   await intake.add(Buffer.from(text));
-  const preview = webpOfSize(256, 192, THUMBNAIL_BYTES_MAX);
+  const thumbnail = webpOfSize(256, 192, THUMBNAIL_BYTES_MAX);
   const facts = {
     media: 'picture',
     width: 4000,
     height: 3000,
     name: `${text}.jpg`,
-    preview,
+    thumbnail,
   } as const;
   const file = { ...facts, size: intake.size, digest: await intake.end() };
   return valueOf(await peer.messages.sendFile(file, { text, reduced }));
