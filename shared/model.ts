@@ -496,7 +496,7 @@ export type PeerEvent =
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */
-  | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly ref: unknown }
+  | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly correlationId: unknown }
   /** A provisional leader assigned a position to a message, own or not; or a message without one came by mail, or is detached. */
   | { readonly kind: 'provisional'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: PeerStatus }
@@ -515,7 +515,7 @@ export type PeerEvent =
     }
   /** A file's download has progressed, or the file is gone. Throttled to four events per second. */
   | ({ readonly kind: 'file' } & FileState)
-  | { readonly kind: 'error'; readonly error: PeerError; readonly ref?: unknown }
+  | { readonly kind: 'error'; readonly error: PeerError; readonly correlationId?: unknown }
   /** The node has ended: left gracefully, or after a fatal error. */
   | { readonly kind: 'closed' };
 

@@ -754,7 +754,7 @@ describe('an open group', () => {
     const payload = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, payload, sentAt, n: null };
     node.finalise([entryAt(1)]);
-    node.tell({ kind: 'accepted', message: waiting, ref: null });
+    node.tell({ kind: 'accepted', message: waiting, correlationId: null });
     expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
     node.finalise([entryAt(2)]);
     expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);

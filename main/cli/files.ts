@@ -33,10 +33,10 @@ export async function sendFileAt(
   peer: Peer,
   path: string,
   options: FileMessageOptions,
-  ref: unknown,
+  correlationId: unknown,
 ): Promise<SendOutcome> {
   try {
-    return await sendCopy(peer, path, options, ref);
+    return await sendCopy(peer, path, options, correlationId);
   } catch (error) {
     return badCommandAsync(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
   }
@@ -47,7 +47,7 @@ async function sendCopy(
   peer: Peer,
   path: string,
   { isStrict = false, isUnchanged = false, onWarning, ...options }: FileMessageOptions,
-  ref: unknown,
+  correlationId: unknown,
 ): Promise<SendOutcome> {
   const stats = await stat(path).catch(() => null);
   if (stats === null) return badCommandAsync(`there is no file ${path}`);
@@ -81,7 +81,7 @@ async function sendCopy(
   const digest = await intake.end();
   const name = sanitiseFileName(basename(path));
   const file = { digest, size, ...copied, name, thumbnail: new Uint8Array(0) };
-  return peer.messages.sendFile(file, options, ref);
+  return peer.messages.sendFile(file, options, correlationId);
 }
 
 /** A picture may exceed its limit by this much metadata. */
@@ -92,9 +92,9 @@ export async function setPictureFrom(
   peer: Peer,
   of: 'self' | 'group',
   path: string | null,
-  ref?: unknown,
+  correlationId?: unknown,
 ): Promise<SendOutcome> {
-  if (path === null) return peer.info.setPicture({ of, bytes: null }, ref);
+  if (path === null) return peer.info.setPicture({ of, bytes: null }, correlationId);
   const stats = await stat(path).catch(() => null);
   if (stats?.isFile() !== true) return badCommandAsync(`there is no file ${path}`);
   if (stats.size > PICTURE_READ_MAX) return badCommandAsync(BAD_PICTURE);
@@ -102,7 +102,7 @@ export async function setPictureFrom(
     String,
   );
   if (typeof bytes === 'string') return badCommandAsync(`${path} can’t be read: ${bytes}`);
-  return peer.info.setPicture({ of, bytes }, ref);
+  return peer.info.setPicture({ of, bytes }, correlationId);
 }
 
 async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {

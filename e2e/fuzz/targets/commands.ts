@@ -90,14 +90,14 @@ function linesOf(bytes: Buffer): readonly string[] {
 function fakePeer(shown: JsonInterface): Peer {
   const author = keyOf(1);
   const id = entries[0]?.id ?? '';
-  const accept = (text: string, ref: unknown): void =>
+  const accept = (text: string, correlationId: unknown): void =>
     shown.show({
       kind: 'accepted',
       message: { id, author, payload: { kind: 'text', text }, sentAt: 0, n: null },
-      ref,
+      correlationId,
     });
-  const act = (_: string, ref: unknown): Promise<SendOutcome> => {
-    accept('', ref);
+  const act = (_: string, correlationId: unknown): Promise<SendOutcome> => {
+    accept('', correlationId);
     return Promise.resolve(ok(id));
   };
   const peer = {

@@ -17,7 +17,7 @@ import type { BufferedStdout } from '../output.ts';
 import type { ShownEvent } from '../user-interface.ts';
 import { payloadFields, writeEntryFields, writeTopic } from './entry-fields.ts';
 import { type JsonBytes, safeJson } from './json-writer.ts';
-import { refField } from './ref.ts';
+import { refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
 
 /** Entries per read for a `history` event: 16 MiB at most. */
@@ -39,7 +39,7 @@ export class JsonEventWriter {
 
   /** Writes an event that the peer emitted. `status` events are throttled. */
   peerEvent(event: ShownEvent): void {
-    if (event.kind === 'accepted') this.#accepted(event.message.id, event.ref);
+    if (event.kind === 'accepted') this.#accepted(event.message.id, event.correlationId);
     else if (event.kind === 'status') this.#statuses.offer(event.status);
     else this.#output.line(lineOf(event));
   }
@@ -69,34 +69,34 @@ export class JsonEventWriter {
     });
   }
 
-  error(error: PeerError, ref: unknown): void {
-    this.#output.line(lineOf({ kind: 'error', error, ref }));
+  error(error: PeerError, correlationId: unknown): void {
+    this.#output.line(lineOf({ kind: 'error', error, correlationId }));
   }
 
   /** Rejects a command with BAD_COMMAND. */
-  reject(message: string, ref: unknown): void {
-    this.error({ code: 'BAD_COMMAND', message, fatal: false }, ref);
+  reject(message: string, correlationId: unknown): void {
+    this.error({ code: 'BAD_COMMAND', message, fatal: false }, correlationId);
   }
 
   /** Writes an event that answers a command. */
-  reply(event: string, fields: object, ref: unknown): void {
-    this.#output.line(`${safeJson({ event, ...fields }).slice(0, -1)}${refField(ref)}}`);
+  reply(event: string, fields: object, correlationId: unknown): void {
+    this.#output.line(`${safeJson({ event, ...fields }).slice(0, -1)}${refField(correlationId)}}`);
   }
 
-  history(peer: Peer, from: Seq, limit: number, ref: unknown): void {
-    this.#output.longLine(() => historyLine(peer, { from, limit, ref }));
+  history(peer: Peer, from: Seq, limit: number, correlationId: unknown): void {
+    this.#output.longLine(() => historyLine(peer, { from, limit, correlationId }));
   }
 
   trace(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
 
-  #accepted(message: MessageId, ref: unknown): void {
+  #accepted(message: MessageId, correlationId: unknown): void {
     this.#output.lines((bytes) => {
       bytes.ascii('{"event":"accepted","message":"');
       bytes.ascii(message);
       bytes.ascii('"');
-      bytes.raw(refField(ref));
+      bytes.raw(refField(correlationId));
       bytes.ascii('}\n');
     });
   }
@@ -111,9 +111,9 @@ function writeFinalFields(bytes: JsonBytes, entry: Entry, decided: Decisions): v
 /** Streams a `history` event in chunks, because the whole line may not fit in memory. */
 async function* historyLine(
   peer: Peer,
-  asked: { readonly from: Seq; readonly limit: number; readonly ref: unknown },
+  asked: { readonly from: Seq; readonly limit: number; readonly correlationId: unknown },
 ): AsyncGenerator<(bytes: JsonBytes) => void> {
-  const { from, limit, ref } = asked;
+  const { from, limit, correlationId } = asked;
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield (bytes) => bytes.ascii('{"event":"history","entries":[');
   const filings: Filings = {};
@@ -134,7 +134,7 @@ async function* historyLine(
   }
   // The peer closed meanwhile. `cut` keeps a truncated answer from looking complete.
   const cut = next <= last ? ',"cut":true' : '';
-  yield (bytes) => bytes.raw(`]${cut}${refField(ref)}}\n`);
+  yield (bytes) => bytes.raw(`]${cut}${refField(correlationId)}}\n`);
 }
 
 function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
@@ -172,7 +172,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.isHere });
     case 'error': {
       const { code, message } = event.error;
-      return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(event.ref)}}`;
+      return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(event.correlationId)}}`;
     }
     default:
       return assertNever(event, 'event');

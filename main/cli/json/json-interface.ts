@@ -14,7 +14,7 @@ import type { SessionActions, ShownEvent, HeadlessInterface } from '../user-inte
 import type { CommandFields } from './commands/command.ts';
 import { jsonCommands } from './commands/index.ts';
 import { JsonEventWriter } from './event-writer.ts';
-import { prepareRef, REF_TOO_DEEP } from './ref.ts';
+import { prepareCorrelationId, TOO_DEEP } from './correlation-id.ts';
 
 export class JsonInterface implements HeadlessInterface {
   readonly #events: JsonEventWriter;
@@ -44,8 +44,8 @@ export class JsonInterface implements HeadlessInterface {
     this.#events.final(entries, this.#verifies ? peer : null, decided);
   }
 
-  showError(error: PeerError, ref?: unknown): void {
-    this.#events.error(error, ref);
+  showError(error: PeerError, correlationId?: unknown): void {
+    this.#events.error(error, correlationId);
   }
 
   showFacts(facts: readonly ReportedTraceEvent[]): void {
@@ -69,8 +69,8 @@ export class JsonInterface implements HeadlessInterface {
       events.reject('not a JSON object', undefined);
       return null;
     }
-    const ref = prepareRef(fields['ref']);
-    if (ref === REF_TOO_DEEP) {
+    const correlationId = prepareCorrelationId(fields['ref']);
+    if (correlationId === TOO_DEEP) {
       events.reject('"ref" is nested too deep to be echoed', undefined);
       return null;
     }
@@ -78,8 +78,8 @@ export class JsonInterface implements HeadlessInterface {
     if (peer === null) return null;
     const command = jsonCommands().get(fields['cmd']);
     if (command !== undefined)
-      return command(fields, { peer, session: this.#session, events, ref });
-    events.reject(`"cmd" is none of ${[...jsonCommands().keys()].join(', ')}`, ref);
+      return command(fields, { peer, session: this.#session, events, correlationId });
+    events.reject(`"cmd" is none of ${[...jsonCommands().keys()].join(', ')}`, correlationId);
     return null;
   }
 }

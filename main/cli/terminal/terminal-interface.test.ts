@@ -166,7 +166,7 @@ describe('a message', () => {
   });
 
   test('that is final soon appears once', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1), ref: null });
+    terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
     terminal.show({ kind: 'provisional', message: waiting(1) });
     vi.advanceTimersByTime(249);
     terminal.showFinal(final(1));
@@ -175,7 +175,7 @@ describe('a message', () => {
   });
 
   test('that stays pending is marked once, and printed again with its number', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1), ref: null });
+    terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
     vi.advanceTimersByTime(250);
     terminal.show({ kind: 'provisional', message: waiting(1) });
     vi.advanceTimersByTime(10_000);
@@ -194,7 +194,7 @@ describe('a message', () => {
     ['日本 👍 ä', '日本 👍 ä'],
   ])('of %j is sanitised, pending or final', (text, shown) => {
     const message = { ...waiting(1), payload: { kind: 'text', text } as const };
-    terminal.show({ kind: 'accepted', message, ref: null });
+    terminal.show({ kind: 'accepted', message, correlationId: null });
     vi.advanceTimersByTime(250);
     terminal.showFinal(final(1, text));
     expect(printed).toEqual([`#… somebody: ${shown} (not final yet)`, `#1 somebody: ${shown}`]);

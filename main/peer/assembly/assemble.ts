@@ -122,8 +122,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       access.applyRemovals([{ ...submission, author: identity.publicKey }]);
       core.queue(submission);
     },
-    accepted: (message, ref) => lifecycle.emit({ kind: 'accepted', message, ref }),
-    refused: (error, ref) => lifecycle.emit({ kind: 'error', error, ref }),
+    accepted: (message, correlationId) =>
+      lifecycle.emit({ kind: 'accepted', message, correlationId }),
+    refused: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
   });
   const group: GroupState = new GroupState({
     core,

@@ -155,8 +155,10 @@ test('what the store has made durable is accepted, also when it fails right afte
     });
   });
   const told = events.flatMap((event) => {
-    if (event.kind === 'accepted') return [`accepted ${String(event.ref)}`];
-    return event.kind === 'error' ? [`error ${event.error.code} ${String(event.ref)}`] : [];
+    if (event.kind === 'accepted') return [`accepted ${String(event.correlationId)}`];
+    return event.kind === 'error'
+      ? [`error ${event.error.code} ${String(event.correlationId)}`]
+      : [];
   });
   expect(told).toEqual(['accepted 7', 'error DISK undefined']);
 });

@@ -72,14 +72,14 @@ export class InfoCommands implements GroupInfoHandlers {
 
   pinMessage(
     { isOn, message }: { readonly message: MessageId; readonly isOn: boolean },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     return this.#inTurn(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
       if (!isOn)
         return isPinned
-          ? this.#change({ verb: 'unpin', message }, ref)
+          ? this.#change({ verb: 'unpin', message }, correlationId)
           : badCommandAsync('that message is not pinned');
       if (isPinned) return badCommandAsync('that message is pinned already');
       if (info.pins.length >= PINS_MAX)
@@ -93,15 +93,16 @@ export class InfoCommands implements GroupInfoHandlers {
       if (kind === 'erased' || info.isGone(message, author))
         return badCommandAsync('that message is deleted or hidden');
       if (kind !== 'text') return badCommandAsync('only a text, a file or a list can be pinned');
-      return this.#change({ verb: 'pin', message, author }, ref);
+      return this.#change({ verb: 'pin', message, author }, correlationId);
     });
   }
 
   /** An empty text removes the description. */
-  describeGroup(given: { readonly text: string }, ref?: unknown): Promise<SendOutcome> {
+  describeGroup(given: { readonly text: string }, correlationId?: unknown): Promise<SendOutcome> {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
-    if (problem === null) return this.#inTurn(() => this.#change({ verb: 'describe', text }, ref));
+    if (problem === null)
+      return this.#inTurn(() => this.#change({ verb: 'describe', text }, correlationId));
     return badCommandAsync(
       problem === 'too-long'
         ? {
@@ -113,23 +114,26 @@ export class InfoCommands implements GroupInfoHandlers {
   }
 
   /** Leaves the group info to admins, or to every member again; for admins. */
-  restrictInfo({ isOn }: { readonly isOn: boolean }, ref?: unknown): Promise<SendOutcome> {
+  restrictInfo(
+    { isOn }: { readonly isOn: boolean },
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return onlyAdminsCan('say who may pin');
-    return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, ref));
+    return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, correlationId));
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
   setPicture(
     { bytes, of }: { readonly of: 'self' | 'group'; readonly bytes: Uint8Array | null },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     return this.#inTurn(async () => {
       const stored = bytes === null ? ok(null) : await this.#store(bytes);
       if (!stored.ok) return stored;
       const picture = stored.value;
       const sent = await (of === 'group'
-        ? this.#change({ verb: 'picture', picture }, ref)
-        : this.#send(MEMBER_PICTURE, encodePicture(picture), ref));
+        ? this.#change({ verb: 'picture', picture }, correlationId)
+        : this.#send(MEMBER_PICTURE, encodePicture(picture), correlationId));
       if (!sent.ok && picture !== null) await this.#deps.files.dropUnsent(picture.digest);
       return sent;
     });
@@ -151,17 +155,21 @@ export class InfoCommands implements GroupInfoHandlers {
     }
   }
 
-  #change(change: InfoChange, ref: unknown): Promise<SendOutcome> {
+  #change(change: InfoChange, correlationId: unknown): Promise<SendOutcome> {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
     if (needsAdmin && !group.isAdmin) return badCommandAsync(ADMINS_ONLY);
-    return this.#send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, encodeInfoChange(change), ref);
+    return this.#send(
+      needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO,
+      encodeInfoChange(change),
+      correlationId,
+    );
   }
 
-  #send(type: number, content: Uint8Array, ref: unknown): Promise<SendOutcome> {
+  #send(type: number, content: Uint8Array, correlationId: unknown): Promise<SendOutcome> {
     return this.#wouldShowPlaceholder()
       ? badCommandAsync(FIRST_RELEASE)
-      : this.#deps.outbox.send(type, content, ref);
+      : this.#deps.outbox.send(type, content, correlationId);
   }
 
   /**

@@ -89,7 +89,7 @@ export class Mailbox {
   }
 
   /** Names the group's relays; none switches the mailbox off. For admins. Resolves once the record is durable. */
-  chooseRelays({ relays }: RelayChoice, ref?: unknown): Promise<SendOutcome> {
+  chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
     if (group.roster?.mayChooseRelays(group.self) !== true)
@@ -101,11 +101,11 @@ export class Mailbox {
     // The consent to the file servers ends with the mailbox.
     if (unique.length === 0 && this.#roster.fileServers.length > 0)
       void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
-    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), ref);
+    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
   }
 
   /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
-  chooseFileServers({ servers }: FileServerChoice, ref?: unknown): Promise<SendOutcome> {
+  chooseFileServers({ servers }: FileServerChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
     if (group.roster?.mayChooseRelays(group.self) !== true)
@@ -116,7 +116,7 @@ export class Mailbox {
       return badCommandAsync(
         'a file server’s address is like https://files.example.org, in lower case',
       );
-    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), ref);
+    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
   }
 
   /** See `BlobService.reachesAll`. */

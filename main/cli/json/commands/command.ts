@@ -14,7 +14,7 @@ export interface JsonCommandContext {
   readonly peer: Peer;
   readonly session: SessionActions;
   readonly events: JsonEventWriter;
-  readonly ref: unknown;
+  readonly correlationId: unknown;
 }
 
 /** Validates and runs a command. Returns a promise if later commands must wait for it, otherwise null. */
@@ -34,7 +34,7 @@ export function jsonCommand<Fields>(
   return (fields, context) => {
     const parsed = v.safeParse(schema, fields, { abortEarly: true });
     if (parsed.success) run(parsed.output, context);
-    else context.events.reject(parsed.issues[0].message, context.ref);
+    else context.events.reject(parsed.issues[0].message, context.correlationId);
     return null;
   };
 }
@@ -59,7 +59,7 @@ export function blockingCommand<Fields>(
     const outcome = await (parsed.success
       ? run(parsed.output, context)
       : badCommandAsync(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
-    if (!outcome.ok) context.events.error(outcome.error, context.ref);
+    if (!outcome.ok) context.events.error(outcome.error, context.correlationId);
   };
 }
 
@@ -74,10 +74,10 @@ export function fieldlessCommand(run: (context: JsonCommandContext) => unknown):
 /** Reports a failure. A success needs no reply, because the peer emits `accepted`. */
 export function reportRejection(
   outcome: Promise<SendOutcome>,
-  { events, ref }: JsonCommandContext,
+  { events, correlationId }: JsonCommandContext,
 ): void {
   void outcome.then((settled) => {
-    if (!settled.ok) events.error(settled.error, ref);
+    if (!settled.ok) events.error(settled.error, correlationId);
   });
 }
 
@@ -85,9 +85,9 @@ export function reportRejection(
 export async function replyWith(
   event: string,
   outcome: Promise<Result<object, PeerError>>,
-  { events, ref }: JsonCommandContext,
+  { events, correlationId }: JsonCommandContext,
 ): Promise<void> {
   const settled = await outcome;
-  if (settled.ok) events.reply(event, settled.value, ref);
-  else events.error(settled.error, ref);
+  if (settled.ok) events.reply(event, settled.value, correlationId);
+  else events.error(settled.error, correlationId);
 }

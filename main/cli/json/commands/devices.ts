@@ -19,18 +19,19 @@ export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
         return replyWith('device-link', made, context);
       },
     ),
-    devices: fieldlessCommand(({ events, peer, ref }) => {
+    devices: fieldlessCommand(({ events, peer, correlationId }) => {
       const status = peer.status();
       const person = selfOf(status);
       const devices = devicesOf(person, status.members).map((one) => ({ ...one, person }));
-      events.reply('devices', { person, devices, invites: peer.devices.invites() }, ref);
+      events.reply('devices', { person, devices, invites: peer.devices.invites() }, correlationId);
     }),
     retire: recordCommand(
       v.object({
         device: stringField('"retire" needs the key of a "device"'),
         lost: v.optional(v.boolean('"lost" is true or false'), false),
       }),
-      ({ device, lost }, { peer, ref }) => peer.devices.retire({ device, isLost: lost }, ref),
+      ({ device, lost }, { peer, correlationId }) =>
+        peer.devices.retire({ device, isLost: lost }, correlationId),
     ),
   };
 }

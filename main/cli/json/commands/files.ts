@@ -17,19 +17,22 @@ export function jsonFileCommands(): Readonly<Record<string, JsonCommand>> {
     save: withFile(
       jsonCommand(
         v.object({ message, to: stringField('"save" needs a path in "to"') }),
-        async ({ message, to }, { events, peer, ref }) => {
+        async ({ message, to }, { events, peer, correlationId }) => {
           const failure = await saveFileTo(peer, message, to);
-          if (failure === null) events.reply('saved', { message, to }, ref);
-          else events.reject(failure, ref);
+          if (failure === null) events.reply('saved', { message, to }, correlationId);
+          else events.reject(failure, correlationId);
         },
       ),
     ),
     free: withFile(
       jsonCommand(
         v.object({ message, evenLast: v.optional(v.unknown()) }),
-        async ({ evenLast, message }, { events, peer, ref }) => {
+        async ({ evenLast, message }, { events, peer, correlationId }) => {
           if (await peer.files.free(message, evenLast === true)) return;
-          events.reject('nobody else who is here has all of that file, or only newcomers', ref);
+          events.reject(
+            'nobody else who is here has all of that file, or only newcomers',
+            correlationId,
+          );
         },
       ),
     ),
@@ -40,12 +43,15 @@ export function jsonFileCommands(): Readonly<Record<string, JsonCommand>> {
 function withFile(command: JsonCommand): JsonCommand {
   return (fields, context) => {
     const { cmd, message } = fields;
-    const { events, peer, ref } = context;
+    const { events, peer, correlationId } = context;
     return peer.files.loaded.then(() => {
       if (isMessageIdField(message) && peer.files.stateOf(message) !== null) {
         return command(fields, context) ?? undefined;
       }
-      return events.reject(`"${String(cmd)}" needs the id of a "message" with a file`, ref);
+      return events.reject(
+        `"${String(cmd)}" needs the id of a "message" with a file`,
+        correlationId,
+      );
     });
   };
 }

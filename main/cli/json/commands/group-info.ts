@@ -6,20 +6,22 @@ import { message, MISSING, on } from './fields.ts';
 
 export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    pin: blockingCommand(v.object({ message, on }, MISSING), ({ message, on }, { peer, ref }) =>
-      peer.info.pinMessage({ message, isOn: on }, ref),
+    pin: blockingCommand(
+      v.object({ message, on }, MISSING),
+      ({ message, on }, { peer, correlationId }) =>
+        peer.info.pinMessage({ message, isOn: on }, correlationId),
     ),
-    unpin: blockingCommand(v.object({ message }, MISSING), ({ message }, { peer, ref }) =>
-      peer.info.pinMessage({ message, isOn: false }, ref),
+    unpin: blockingCommand(v.object({ message }, MISSING), ({ message }, { peer, correlationId }) =>
+      peer.info.pinMessage({ message, isOn: false }, correlationId),
     ),
     description: blockingCommand(
       v.object({ text: v.string('is a text') }, MISSING),
-      (fields, { peer, ref }) => peer.info.describeGroup(fields, ref),
+      (fields, { peer, correlationId }) => peer.info.describeGroup(fields, correlationId),
     ),
     picture: pictureCommand('self'),
     'group-picture': pictureCommand('group'),
-    'restrict-info': blockingCommand(v.object({ on }), ({ on }, { peer, ref }) =>
-      peer.info.restrictInfo({ isOn: on }, ref),
+    'restrict-info': blockingCommand(v.object({ on }), ({ on }, { peer, correlationId }) =>
+      peer.info.restrictInfo({ isOn: on }, correlationId),
     ),
   };
 }
@@ -27,6 +29,6 @@ export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
 function pictureCommand(of: 'self' | 'group'): JsonCommand {
   return blockingCommand(
     v.object({ file: v.nullable(v.string('is a path, or null')) }, MISSING),
-    ({ file }, { peer, ref }) => setPictureFrom(peer, of, file, ref),
+    ({ file }, { peer, correlationId }) => setPictureFrom(peer, of, file, correlationId),
   );
 }

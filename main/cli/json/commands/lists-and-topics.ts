@@ -39,39 +39,40 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
     list: blockingCommand(newList, sendList),
     pick: blockingCommand(
       v.object({ message, option: v.optional(whole, 1), on }, MISSING),
-      ({ message, on, option }, { peer, ref }) =>
-        peer.lists.checkedPick({ message, option, isOn: on }, ref),
+      ({ message, on, option }, { peer, correlationId }) =>
+        peer.lists.checkedPick({ message, option, isOn: on }, correlationId),
     ),
     'add-option': blockingCommand(
       v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
-      (fields, { peer, ref }) => peer.lists.addOption(fields, ref),
+      (fields, { peer, correlationId }) => peer.lists.addOption(fields, correlationId),
     ),
-    'close-list': blockingCommand(v.object({ message }, MISSING), (fields, { peer, ref }) =>
-      peer.lists.closeList(fields, ref),
+    'close-list': blockingCommand(
+      v.object({ message }, MISSING),
+      (fields, { peer, correlationId }) => peer.lists.closeList(fields, correlationId),
     ),
     result: blockingCommand(v.object({ message }, MISSING), replyWithResult),
     move: blockingCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
-      ({ message, topic }, { peer, ref }) =>
+      ({ message, topic }, { peer, correlationId }) =>
         peer.topics.moveMessage(
           { message, topic: topic === null ? null : topicRefOf(peer, topic) },
-          ref,
+          correlationId,
         ),
     ),
     'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),
-      (fields, { peer, ref }) => {
+      (fields, { peer, correlationId }) => {
         const topic = knownTopic(peer, fields.topic);
         if (topic === undefined) return badCommandAsync(NO_TOPIC);
-        return peer.topics.renameTopic({ topic, name: fields.name }, ref);
+        return peer.topics.renameTopic({ topic, name: fields.name }, correlationId);
       },
     ),
     'close-topic': blockingCommand(
       v.object({ topic: text, on }, MISSING),
-      (fields, { peer, ref }) => {
+      (fields, { peer, correlationId }) => {
         const topic = knownTopic(peer, fields.topic);
         if (topic === undefined) return badCommandAsync(NO_TOPIC);
-        return peer.topics.closeTopic({ topic, isClosed: fields.on }, ref);
+        return peer.topics.closeTopic({ topic, isClosed: fields.on }, correlationId);
       },
     ),
   };
@@ -79,7 +80,7 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
 
 function sendList(
   { look, options, single, text, topic }: v.InferOutput<typeof newList>,
-  { peer, ref }: JsonCommandContext,
+  { peer, correlationId }: JsonCommandContext,
 ): Promise<SendOutcome> {
   const { hasLabels, isSingle, seats } = PRESETS[look];
   const given = (options ?? (hasLabels ? [] : [''])).map((one) =>
@@ -90,7 +91,7 @@ function sendList(
   const list = { look, isSingle: single ?? isSingle, options: given };
   return peer.messages.sendList(
     { ...list, text, topic: topic === undefined ? topic : topicRefOf(peer, topic) },
-    ref,
+    correlationId,
   );
 }
 
@@ -103,7 +104,7 @@ function knownTopic(peer: Peer, named: string): TopicId | undefined {
 
 async function replyWithResult(
   { message }: { readonly message: string },
-  { events, peer, ref }: JsonCommandContext,
+  { events, peer, correlationId }: JsonCommandContext,
 ): Promise<Result<null, PeerError>> {
   const result = await peer.lists.resultOf(message);
   if (result === null) return badCommand(NO_LIST);
@@ -117,6 +118,6 @@ async function replyWithResult(
       line: waitingListOf(one),
     };
   });
-  events.reply('result', { message, seq, text, closed: list.isClosed, options }, ref);
+  events.reply('result', { message, seq, text, closed: list.isClosed, options }, correlationId);
   return ok(null);
 }

@@ -10,14 +10,17 @@ export function jsonMailboxCommands(): Readonly<Record<string, JsonCommand>> {
   return {
     mailbox: recordCommand(
       v.object({ relays: v.array(v.string(BAD_RELAYS), BAD_RELAYS) }, BAD_RELAYS),
-      (fields, { peer, ref }) => peer.mailbox.chooseRelays(fields, ref),
+      (fields, { peer, correlationId }) => peer.mailbox.chooseRelays(fields, correlationId),
     ),
-    'stay-out': jsonCommand(v.object({ on: onField() }), async ({ on }, { events, peer, ref }) => {
-      await peer.mailbox.stayOut({ isOut: on });
-      events.reply('stay-out', { on }, ref);
-    }),
-    'mail-deliveries': fieldlessCommand(({ events, peer, ref }) =>
-      events.reply('mail-deliveries', { deliveries: peer.mailbox.deliveries() }, ref),
+    'stay-out': jsonCommand(
+      v.object({ on: onField() }),
+      async ({ on }, { events, peer, correlationId }) => {
+        await peer.mailbox.stayOut({ isOut: on });
+        events.reply('stay-out', { on }, correlationId);
+      },
+    ),
+    'mail-deliveries': fieldlessCommand(({ events, peer, correlationId }) =>
+      events.reply('mail-deliveries', { deliveries: peer.mailbox.deliveries() }, correlationId),
     ),
   };
 }

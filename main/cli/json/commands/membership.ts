@@ -26,11 +26,11 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
   return {
     'name-self': recordCommand(
       v.object({ name: stringField('"name-self" needs a "name"') }),
-      (fields, { peer, ref }) => peer.messages.nameSelf(fields, ref),
+      (fields, { peer, correlationId }) => peer.messages.nameSelf(fields, correlationId),
     ),
     'name-group': recordCommand(
       v.object({ name: stringField('"name-group" needs a "name"') }),
-      (fields, { peer, ref }) => peer.messages.nameGroup(fields, ref),
+      (fields, { peer, correlationId }) => peer.messages.nameGroup(fields, correlationId),
     ),
     invite: jsonCommand(
       v.object({
@@ -42,27 +42,29 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
         return replyWith('invite', context.peer.membership.makeInvite({ uses, until }), context);
       },
     ),
-    invites: fieldlessCommand(({ events, peer, ref }) =>
-      events.reply('invites', { invites: peer.membership.invites() }, ref),
+    invites: fieldlessCommand(({ events, peer, correlationId }) =>
+      events.reply('invites', { invites: peer.membership.invites() }, correlationId),
     ),
     revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),
-      ({ invite }, { peer, ref }) => peer.membership.revokeInvite({ invite }, ref),
+      ({ invite }, { peer, correlationId }) =>
+        peer.membership.revokeInvite({ invite }, correlationId),
     ),
     code: fieldlessCommand((context) =>
       replyWith('code', context.peer.membership.makeCode(), context),
     ),
-    'group-code': fieldlessCommand(({ events, peer, ref }) =>
-      events.reply('group-code', peer.membership.safetyNumber(), ref),
+    'group-code': fieldlessCommand(({ events, peer, correlationId }) =>
+      events.reply('group-code', peer.membership.safetyNumber(), correlationId),
     ),
     remove: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),
-      ({ endsInvites, member }, { peer, ref }) =>
-        peer.membership.removeMember({ who: member, endsInvites }, ref),
+      ({ endsInvites, member }, { peer, correlationId }) =>
+        peer.membership.removeMember({ who: member, endsInvites }, correlationId),
     ),
     admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),
-      ({ member, on }, { peer, ref }) => peer.membership.appoint({ who: member, isAdmin: on }, ref),
+      ({ member, on }, { peer, correlationId }) =>
+        peer.membership.appoint({ who: member, isAdmin: on }, correlationId),
     ),
   };
 }

@@ -27,8 +27,11 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
           ),
           format: v.optional(v.boolean(BAD_FORMAT), false),
         }),
-        ({ format, message, text }, { peer, ref }) =>
-          peer.messages.editMessage({ message, text: format ? storedText(text) : text }, ref),
+        ({ format, message, text }, { peer, correlationId }) =>
+          peer.messages.editMessage(
+            { message, text: format ? storedText(text) : text },
+            correlationId,
+          ),
       ),
       authorOnly,
     ),
@@ -40,15 +43,16 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
           emoji: stringField(BAD_REACTION),
           on: onField(BAD_REACTION),
         }),
-        ({ emoji, message, on }, { peer, ref }) =>
-          peer.messages.react({ message, emoji, isOn: on }, ref),
+        ({ emoji, message, on }, { peer, correlationId }) =>
+          peer.messages.react({ message, emoji, isOn: on }, correlationId),
       ),
     ),
     preview: withTarget('message', previewCommand(), authorOnly),
     delete: withTarget(
       'message',
-      recordCommand(v.object({ message: messageField('delete') }), (deletion, { peer, ref }) =>
-        peer.messages.deleteMessage(deletion, ref),
+      recordCommand(
+        v.object({ message: messageField('delete') }),
+        (deletion, { peer, correlationId }) => peer.messages.deleteMessage(deletion, correlationId),
       ),
       deletable,
     ),
@@ -56,8 +60,8 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
       'message',
       recordCommand(
         v.object({ message: messageField('hide'), on: onField() }),
-        ({ message, on }, { peer, ref }) =>
-          peer.messages.hideMessage({ message, isHidden: on }, ref),
+        ({ message, on }, { peer, correlationId }) =>
+          peer.messages.hideMessage({ message, isHidden: on }, correlationId),
       ),
     ),
   };
@@ -75,9 +79,9 @@ function previewCommand(): JsonCommand {
       }),
       v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
     ),
-    ({ address, message, site, title }, { peer, ref }) => {
+    ({ address, message, site, title }, { peer, correlationId }) => {
       const preview = { address, site, title, picture: new Uint8Array(0) };
-      return peer.messages.addLinkPreview({ message, preview }, ref);
+      return peer.messages.addLinkPreview({ message, preview }, correlationId);
     },
   );
 }

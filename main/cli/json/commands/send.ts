@@ -18,7 +18,7 @@ import { storedText } from '../../../../shared/markup/typed-text.ts';
 
 export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
   const error = send(fields, context);
-  if (error !== null) context.events.reject(error, context.ref);
+  if (error !== null) context.events.reject(error, context.correlationId);
   return null;
 });
 
@@ -26,7 +26,7 @@ export const sendCommand: JsonCommand = withTarget('re', (fields, context) => {
 function send(fields: CommandFields, context: JsonCommandContext): string | null {
   const { file, format = false, re, strict = false, topic: topicField, unchanged } = fields;
   const { text: typed = file === undefined ? undefined : '' } = fields;
-  const { events, peer, ref } = context;
+  const { events, peer, correlationId } = context;
   if (typeof typed !== 'string') return '"send" needs a "text"';
   if (LONE_SURROGATE.test(typed)) return ILL_FORMED_TEXT;
   if (typeof format !== 'boolean') return BAD_FORMAT;
@@ -35,7 +35,7 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.enqueueText(text, ref, { re, topic });
+    peer.messages.enqueueText(text, correlationId, { re, topic });
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';
@@ -44,6 +44,6 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   const onWarning = (message: string): void =>
     events.reply('warning', { code: 'LOCATION_KEPT', file, message }, undefined);
   const options = { text, isUnchanged: unchanged === true, isStrict: strict, onWarning, re, topic };
-  reportRejection(sendFileAt(peer, file, options, ref), context);
+  reportRejection(sendFileAt(peer, file, options, correlationId), context);
   return null;
 }

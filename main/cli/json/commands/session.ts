@@ -14,13 +14,14 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
     'go-on': forkCommand('create'),
     'come-along': forkCommand('follow'),
     status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
-    check: fieldlessCommand(async ({ events, peer, ref }) => {
+    check: fieldlessCommand(async ({ events, peer, correlationId }) => {
       const [findings, relays] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);
-      events.reply('findings', { findings, ...(relays.length > 0 && { relays }) }, ref);
+      events.reply('findings', { findings, ...(relays.length > 0 && { relays }) }, correlationId);
     }),
     history: jsonCommand(
       v.object({ from: v.optional(count, 1), limit: v.optional(count, HISTORY_LIMIT) }),
-      ({ from, limit }, { events, peer, ref }) => events.history(peer, from, limit, ref),
+      ({ from, limit }, { events, peer, correlationId }) =>
+        events.history(peer, from, limit, correlationId),
     ),
     leave: fieldlessCommand(({ session }) => session.quit('for-good')),
     quit: fieldlessCommand(({ session }) => session.quit()),
@@ -28,7 +29,7 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
 }
 
 function forkCommand(kind: ForkRequest['kind']): JsonCommand {
-  return fieldlessCommand(({ events, ref, session }) => {
-    if (!session.fork(kind)) events.reject('no group has gone on without this peer', ref);
+  return fieldlessCommand(({ events, correlationId, session }) => {
+    if (!session.fork(kind)) events.reject('no group has gone on without this peer', correlationId);
   });
 }

@@ -24,10 +24,10 @@ export function withTarget(field: string, command: JsonCommand, check?: TargetCh
     fields: CommandFields,
     context: JsonCommandContext,
   ): Promise<void> {
-    const { events, peer, ref } = context;
+    const { events, peer, correlationId } = context;
     const target = await peer.history.find(id);
     const error = target === null ? errorIfUnknown(id, peer) : (check?.(target, peer) ?? null);
-    if (error !== null) return events.reject(error, ref);
+    if (error !== null) return events.reject(error, correlationId);
     const running = command(fields, context);
     if (running !== null) await running;
   }

@@ -117,9 +117,9 @@ export class DeviceCommands {
 
   /**
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
-   * durable, or with the refusal; the `accepted` event carries the `ref`.
+   * durable, or with the refusal; the `accepted` event carries the `correlationId`.
    */
-  retire({ device, isLost = false }: Retiring, ref?: unknown): Promise<SendOutcome> {
+  retire({ device, isLost = false }: Retiring, correlationId?: unknown): Promise<SendOutcome> {
     const { core, group, outbox, status } = this.#deps;
     if (device === group.self)
       return badCommandAsync('a device can not retire itself: leave the group on it');
@@ -136,7 +136,7 @@ export class DeviceCommands {
         reason: 'needed-for-quorum',
       });
     }
-    return outbox.send(RETIREMENT, encodeKey(device), ref);
+    return outbox.send(RETIREMENT, encodeKey(device), correlationId);
   }
 
   /** The further access that a device's thief may have. The user decides which of it to retire and to revoke. */

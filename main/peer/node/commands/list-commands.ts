@@ -110,23 +110,25 @@ export class ListCommands implements ListHandlers {
   }
 
   /** Adds the user to an option, or removes them. Resolves once the record is durable, or with the refusal. */
-  pick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
-    return this.#deps.outbox.send(PICK, encodePick(pick), ref);
+  pick(pick: OptionPick, correlationId?: unknown): Promise<SendOutcome> {
+    return this.#deps.outbox.send(PICK, encodePick(pick), correlationId);
   }
 
   /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
-  async checkedPick(pick: OptionPick, ref?: unknown): Promise<SendOutcome> {
+  async checkedPick(pick: OptionPick, correlationId?: unknown): Promise<SendOutcome> {
     const list = (await this.outlineOf(pick.message))?.list;
     if (list === undefined) return badCommand(NO_LIST);
     if (list.isClosed) return badCommand(IS_CLOSED);
     const hasOption = list.options.some(({ number }) => number === pick.option);
-    return hasOption ? this.pick(pick, ref) : badCommand(`that list has no option ${pick.option}`);
+    return hasOption
+      ? this.pick(pick, correlationId)
+      : badCommand(`that list has no option ${pick.option}`);
   }
 
   /** Adds an option to one of the user's lists. */
   async addOption(
     added: NewOption & { readonly message: MessageId },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { message } = added;
     const wrong = listOptionProblem(added);
@@ -140,17 +142,17 @@ export class ListCommands implements ListHandlers {
     const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
     if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
     this.#added.set(message, option);
-    return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), ref);
+    return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), correlationId);
   }
 
   /** Only the list's author and admins may close it. */
-  async closeList({ message }: Closing, ref?: unknown): Promise<SendOutcome> {
+  async closeList({ message }: Closing, correlationId?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found?.body[0] !== LIST) return badCommand(NO_LIST);
     const isOwn = group.isSelf(found.author);
     if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
-    return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), ref);
+    return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), correlationId);
   }
 
   /** The committed result of a list. Null for an unknown, deleted or hidden list. */

@@ -74,7 +74,7 @@ interface Removal {
   readonly endsInvites?: boolean | undefined;
 }
 
-/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `ref`. */
+/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `correlationId`. */
 export class MembershipCommands implements MembershipHandlers {
   readonly #deps: MembershipCommandsDeps;
 
@@ -123,14 +123,17 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Only the invite's maker and admins may revoke it. */
-  revokeInvite({ invite: key }: { readonly invite: PeerKey }, ref?: unknown): Promise<SendOutcome> {
+  revokeInvite(
+    { invite: key }: { readonly invite: PeerKey },
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster?.invites.get(key);
     if (invite === undefined) return badCommandAsync('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
       return badCommandAsync('only its maker and admins can take back an invite');
     }
-    return outbox.send(REVOCATION, encodeKey(key), ref);
+    return outbox.send(REVOCATION, encodeKey(key), correlationId);
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
@@ -144,7 +147,10 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** For admins. `endsInvites` also revokes all open invites. */
-  removeMember({ endsInvites = false, who: key }: Removal, ref?: unknown): Promise<SendOutcome> {
+  removeMember(
+    { endsInvites = false, who: key }: Removal,
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
@@ -162,7 +168,7 @@ export class MembershipCommands implements MembershipHandlers {
       });
     }
     this.#revokeInvitesOf(who, endsInvites);
-    return outbox.send(REMOVAL, encodeKey(who), ref);
+    return outbox.send(REMOVAL, encodeKey(who), correlationId);
   }
 
   /**
@@ -184,7 +190,7 @@ export class MembershipCommands implements MembershipHandlers {
   /** Grants or revokes admin rights; for admins. */
   appoint(
     { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
@@ -193,17 +199,21 @@ export class MembershipCommands implements MembershipHandlers {
       return badCommandAsync('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayDismiss(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
-    return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }), ref);
+    return outbox.send(
+      APPOINTMENT,
+      encodeAppointment({ who: group.personOf(who), isAdmin }),
+      correlationId,
+    );
   }
 
   /** Forbids or allows learners; for admins. */
-  allowBrowsers(policy: BrowserPolicy, ref?: unknown): Promise<SendOutcome> {
+  allowBrowsers(policy: BrowserPolicy, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
     if (!policy.isAllowed && group.learners.has(group.self)) {
       return badCommandAsync('a browser can not forbid browsers: it would lock itself out');
     }
-    return outbox.send(BROWSERS, encodeBrowserPolicy(policy), ref);
+    return outbox.send(BROWSERS, encodeBrowserPolicy(policy), correlationId);
   }
 
   /** The safety number that members compare to verify each other's keys. */

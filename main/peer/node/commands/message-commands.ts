@@ -100,7 +100,7 @@ interface Named {
   readonly name: string;
 }
 
-/** Commands resolve when their record is durable or refused. `ref` is a correlation id, which the `accepted` event echoes. */
+/** Commands resolve when their record is durable or refused. The `accepted` event echoes the `correlationId`. */
 export class MessageCommands implements MessageHandlers {
   readonly #deps: MessageCommandsDeps;
 
@@ -108,11 +108,11 @@ export class MessageCommands implements MessageHandlers {
     this.#deps = deps;
   }
 
-  /** Answered by an `accepted` or an `error` event with `ref`. `@name` mentions are resolved against the current names. */
-  enqueueText(text: string, ref: unknown, { re, topic }: MessageContext = {}): void {
+  /** Answered by an `accepted` or an `error` event with `correlationId`. `@name` mentions are resolved against the current names. */
+  enqueueText(text: string, correlationId: unknown, { re, topic }: MessageContext = {}): void {
     const checked = this.#enqueueFilingFor(this.#encodeText(text, re), topic);
-    if (checked.ok) this.#deps.outbox.enqueue(checked.value, { ref, settle: null });
-    else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, ref });
+    if (checked.ok) this.#deps.outbox.enqueue(checked.value, { correlationId, settle: null });
+    else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, correlationId });
   }
 
   /** Like {@link enqueueText}, but resolves once the message is durable, or with the refusal. */
@@ -123,9 +123,9 @@ export class MessageCommands implements MessageHandlers {
   /** Sends a list; the text is its question. */
   sendList(
     { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#encodeList(text, list), topic), ref);
+    return this.#send(this.#enqueueFilingFor(this.#encodeList(text, list), topic), correlationId);
   }
 
   #encodeList(text: string, list: NewList): Content {
@@ -141,17 +141,21 @@ export class MessageCommands implements MessageHandlers {
     return filed.ok ? checked : filed;
   }
 
-  #send(checked: Content, ref?: unknown): Promise<SendOutcome> {
+  #send(checked: Content, correlationId?: unknown): Promise<SendOutcome> {
     return checked.ok
-      ? this.#deps.outbox.send(checked.value.type, checked.value.content, ref)
+      ? this.#deps.outbox.send(checked.value.type, checked.value.content, correlationId)
       : Promise.resolve(checked);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
-  async sendFile(file: Attachment, caption: FileCaption, ref?: unknown): Promise<SendOutcome> {
+  async sendFile(
+    file: Attachment,
+    caption: FileCaption,
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     const checked = this.#enqueueFilingFor(this.#encodeFile(file, caption), caption.topic);
     if (!checked.ok) await this.#deps.files.dropUnsent(file.digest);
-    const sent = await this.#send(checked, ref);
+    const sent = await this.#send(checked, correlationId);
     if (sent.ok && caption.reduced !== undefined)
       await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
     return sent;
@@ -183,7 +187,7 @@ export class MessageCommands implements MessageHandlers {
    */
   async editMessage(
     { message, text }: { readonly message: MessageId; readonly text: string },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
@@ -195,7 +199,11 @@ export class MessageCommands implements MessageHandlers {
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // A queued link preview has no id until it is flushed.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }), ref);
+    const edited = this.#deps.outbox.send(
+      EDIT,
+      encodeEdit({ message, ...checked.value }),
+      correlationId,
+    );
     this.#deps.additions.deleteOutdatedPreviews(message, text);
     return edited;
   }
@@ -204,7 +212,7 @@ export class MessageCommands implements MessageHandlers {
    * Attaches a link preview to one of the user's messages. Refused without a
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
-  async addLinkPreview(added: AddedPreview, ref?: unknown): Promise<SendOutcome> {
+  async addLinkPreview(added: AddedPreview, correlationId?: unknown): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
@@ -213,15 +221,15 @@ export class MessageCommands implements MessageHandlers {
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
-    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), ref);
+    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), correlationId);
   }
 
   /** Adds or removes a reaction. */
-  react(reaction: Reaction, ref?: unknown): Promise<SendOutcome> {
+  react(reaction: Reaction, correlationId?: unknown): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommandAsync('a reaction is one emoji');
-    return this.#deps.outbox.send(REACTION, encodeReaction(reaction), ref);
+    return this.#deps.outbox.send(REACTION, encodeReaction(reaction), correlationId);
   }
 
   /**
@@ -230,31 +238,31 @@ export class MessageCommands implements MessageHandlers {
    */
   deleteMessage(
     { message: id }: { readonly message: MessageId },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
-    return this.#deps.additions.deleteWithAdditions(id, ref);
+    return this.#deps.additions.deleteWithAdditions(id, correlationId);
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
-  hideMessage({ isHidden, message }: Hiding, ref?: unknown): Promise<SendOutcome> {
+  hideMessage({ isHidden, message }: Hiding, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
-    return outbox.send(HIDING, encodeHiding({ isHidden, message }), ref);
+    return outbox.send(HIDING, encodeHiding({ isHidden, message }), correlationId);
   }
 
-  nameGroup({ name }: Named, ref?: unknown): Promise<SendOutcome> {
+  nameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommandAsync(problem);
-    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), ref);
+    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), correlationId);
   }
 
   /** Renames the user, in the group and for later starts. */
-  nameSelf({ name }: Named, ref?: unknown): Promise<SendOutcome> {
+  nameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommandAsync(problem);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
-    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), ref);
+    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), correlationId);
   }
 
   /** A text without a reply or mentions uses the shorter record type. */

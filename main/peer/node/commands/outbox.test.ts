@@ -20,15 +20,15 @@ beforeEach(() => {
   own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    accepted: ({ author, id, n }, ref) =>
-      told.push(`accepted ${id} of ${author}, ${n}, for ${String(ref)}`),
-    refused: ({ code }, ref) => told.push(`refused ${code} for ${String(ref)}`),
+    accepted: ({ author, id, n }, correlationId) =>
+      told.push(`accepted ${id} of ${author}, ${n}, for ${String(correlationId)}`),
+    refused: ({ code }, correlationId) => told.push(`refused ${code} for ${String(correlationId)}`),
   });
 });
 
-/** Enqueues messages, each with its id as the `ref`. */
+/** Enqueues messages, each with its id as the `correlationId`. */
 function add(...ids: readonly string[]): void {
-  for (const id of ids) own.enqueue(record(id), { ref: id, settle: null });
+  for (const id of ids) own.enqueue(record(id), { correlationId: id, settle: null });
   own.flush();
 }
 
@@ -71,7 +71,7 @@ test('requests are queued until the outbox opens, then submitted in order, and l
   expect(told).toEqual(['submit a', 'submit b', 'submit c']);
 });
 
-test('each caller gets its own ref back once, and no event for other messages', () => {
+test('each caller gets its own correlation id back once, and no event for other messages', () => {
   open();
   add('a');
   expect(own.unaccepted).toBe(1);
@@ -101,7 +101,7 @@ describe('a caller that awaits the outcome', () => {
   ])('%s', (_what, happen, outcome, others) => {
     const outcomes: SendOutcome[] = [];
     open();
-    own.enqueue(record('a'), { ref: 'ref', settle: (one) => outcomes.push(one) });
+    own.enqueue(record('a'), { correlationId: 'ref', settle: (one) => outcomes.push(one) });
     own.flush();
     told.length = 0;
     happen();
@@ -117,9 +117,9 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
     accepted: () => told.push('accepted'),
-    refused: ({ code }, ref) => told.push(`refused ${code} for ${String(ref)}`),
+    refused: ({ code }, correlationId) => told.push(`refused ${code} for ${String(correlationId)}`),
   });
-  joiner.enqueue(record('b'), { ref: 'b', settle: null });
+  joiner.enqueue(record('b'), { correlationId: 'b', settle: null });
   told.length = 0;
   own.refuseQueued(closing);
   joiner.refuseQueued(closing);

@@ -20,7 +20,7 @@ import { NOT_READY } from './command-errors.ts';
 
 export interface SendRequest {
   /** Returned with the answer. */
-  readonly ref: unknown;
+  readonly correlationId: unknown;
   /** Receives the outcome, in place of an error event; null: events only. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
@@ -34,8 +34,8 @@ export interface OutboxHandlers {
   readonly added: () => void;
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly accepted: (message: PendingMessage, ref: unknown) => void;
-  readonly refused: (error: PeerError, ref: unknown) => void;
+  readonly accepted: (message: PendingMessage, correlationId: unknown) => void;
+  readonly refused: (error: PeerError, correlationId: unknown) => void;
 }
 
 export class Outbox {
@@ -76,9 +76,9 @@ export class Outbox {
   }
 
   /** Queues a record. Resolves once it is durable, or with the refusal. */
-  send(type: number, content: Uint8Array, ref?: unknown): Promise<SendOutcome> {
+  send(type: number, content: Uint8Array, correlationId?: unknown): Promise<SendOutcome> {
     return new Promise((settle) => {
-      this.enqueue({ type, content }, { ref, settle });
+      this.enqueue({ type, content }, { correlationId, settle });
     });
   }
 
@@ -89,7 +89,7 @@ export class Outbox {
   sendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { ref: undefined, settle, isSilent: true });
+      this.enqueue({ type, content, sentAt }, { correlationId: undefined, settle, isSilent: true });
     });
   }
 
@@ -98,7 +98,9 @@ export class Outbox {
     const later = this.#queue.splice(0);
     const sent = records.map(
       (record) =>
-        new Promise<SendOutcome>((settle) => this.enqueue(record, { ref: undefined, settle })),
+        new Promise<SendOutcome>((settle) =>
+          this.enqueue(record, { correlationId: undefined, settle }),
+        ),
     );
     this.#queue = [...this.#queue, ...later];
     return Promise.all(sent);
@@ -128,7 +130,7 @@ export class Outbox {
     if (request === undefined) return;
     this.#submitted.delete(id);
     const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
-    if (request.isSilent !== true) this.#handlers.accepted(pending, request.ref);
+    if (request.isSilent !== true) this.#handlers.accepted(pending, request.correlationId);
     request.settle?.(ok(id));
     if (this.unaccepted === 0) this.#settle();
   }
@@ -165,7 +167,7 @@ export class Outbox {
   }
 
   #refuse(request: SendRequest, error: PeerError): void {
-    if (request.settle === null) this.#handlers.refused(error, request.ref);
+    if (request.settle === null) this.#handlers.refused(error, request.correlationId);
     else request.settle(err(error));
   }
 }

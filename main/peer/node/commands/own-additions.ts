@@ -64,19 +64,19 @@ export class OwnAdditions {
     return this.#deleted.has(message);
   }
 
-  deleteWithAdditions(message: MessageId, ref?: unknown): Promise<SendOutcome> {
+  deleteWithAdditions(message: MessageId, correlationId?: unknown): Promise<SendOutcome> {
     const { group } = this.#deps;
     const others = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
     return others.length === 0
-      ? this.#delete(message, ownDeletionOf(message), ref)
-      : this.#deleteAcross(others, message, ref);
+      ? this.#delete(message, ownDeletionOf(message), correlationId)
+      : this.#deleteAcross(others, message, correlationId);
   }
 
   /** The user's other devices may have written the message or its additions, and may never be online again. */
   async #deleteAcross(
     others: readonly PeerKey[],
     message: MessageId,
-    ref: unknown,
+    correlationId: unknown,
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
     const author = (await history.find(message))?.author ?? '';
@@ -100,7 +100,7 @@ export class OwnAdditions {
         }
       }
     }
-    const deleted = this.#delete(message, deletion.value, ref);
+    const deleted = this.#delete(message, deletion.value, correlationId);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
       if (record.ok) void outbox.sendSilently(record.value.type, record.value.content);
@@ -130,13 +130,13 @@ export class OwnAdditions {
   #delete(
     message: MessageId,
     { content, type }: DeletionRecord,
-    ref: unknown,
+    correlationId: unknown,
   ): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // A queued edit has no id until it is flushed.
     outbox.flush();
     this.#deleted.add(message);
-    const deleted = outbox.send(type, content, ref);
+    const deleted = outbox.send(type, content, correlationId);
     for (const addition of this.#take(message))
       void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;

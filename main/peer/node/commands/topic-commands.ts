@@ -104,29 +104,29 @@ export class TopicCommands implements TopicHandlers {
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
   renameTopic(
     { name, topic }: { readonly topic: TopicId; readonly name: string },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
     if (wrong !== null) return badCommandAsync(wrong);
-    return this.#send({ topic, verb: 'rename', name }, ref);
+    return this.#send({ topic, verb: 'rename', name }, correlationId);
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
   closeTopic(
     { isClosed, topic }: { readonly topic: TopicId; readonly isClosed: boolean },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const wrong = this.#wrongChange(topic);
     if (wrong !== null) return badCommandAsync(wrong);
-    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, ref);
+    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, correlationId);
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
   async moveMessage(
     move: { readonly message: MessageId; readonly topic: TopicRef | null },
-    ref?: unknown,
+    correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
@@ -136,7 +136,11 @@ export class TopicCommands implements TopicHandlers {
       return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#target(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }), ref);
+    return outbox.send(
+      isOwn ? MOVE : ADMIN_MOVE,
+      encodeMove({ ...move, topic: topic.value }),
+      correlationId,
+    );
   }
 
   /** Resolves a reference to the id of an open topic. */
@@ -159,8 +163,8 @@ export class TopicCommands implements TopicHandlers {
     return this.#deps.members.topics.find(({ id }) => id === topic);
   }
 
-  #send(act: TopicAction, ref?: unknown): Promise<SendOutcome> {
-    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act), ref);
+  #send(act: TopicAction, correlationId?: unknown): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act), correlationId);
   }
 }
 
