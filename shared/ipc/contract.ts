@@ -6,6 +6,7 @@ import type { LanguageChoice } from '../i18n/texts.ts';
 import type { InvitePeople } from '../invites/people.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
+import type { Teaser } from '../mailbox/teaser.ts';
 import type {
   FileState,
   JoinFailureCause,
@@ -312,6 +313,7 @@ export type GroupPhase =
        * `refused` if its invite has ended. There is no `notice` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
+      readonly teaser?: Teaser;
     }
   | {
       readonly kind: 'open';

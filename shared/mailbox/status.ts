@@ -1,5 +1,6 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
 import { isInviteUsable } from '../model.ts';
+import type { Teaser } from './teaser.ts';
 
 /**
  * - `connecting`: no answer yet.
@@ -64,6 +65,8 @@ export interface MailboxStatus {
   readonly isUnanswered?: true;
   /** While `joining`: the invite has expired, or a notice says that it is revoked or used up. A welcome still counts. */
   readonly isRequestRefused?: true;
+  /** While `joining`: the description and the pinned messages, as the inviter has left them for this invite. */
+  readonly teaser?: Teaser;
 }
 
 /** Where one of the user's recent messages has got to by mail. */

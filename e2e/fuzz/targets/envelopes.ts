@@ -16,6 +16,7 @@ import { fragmentsOf, LetterAssembler } from '../../../main/peer/mailbox/fragmen
 import { openJoinRequest, sealJoinRequest } from '../../../main/peer/mailbox/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../../../main/peer/mailbox/mail-identity.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
+import { decodeTeaser, encodeTeaser } from '../../../shared/mailbox/teaser.ts';
 import {
   chain,
   epoch,
@@ -106,6 +107,8 @@ export function envelopes(): FuzzTarget {
     letters.every((bytes) => receive(bytes) !== null),
     'a valid letter is refused',
   );
+  const pins = [{ author: 'Ada', text: 'At seven' }];
+  const teaser = encodeTeaser({ teaser: { description: 'We sing', pins }, writtenAt: 1 });
   const layers = [
     mutatedInputs({ valid: [[sealer.seal(content, [ada.box, ben.box])]] }),
     mutatedInputs({
@@ -113,6 +116,7 @@ export function envelopes(): FuzzTarget {
     }),
     mutatedInputs({ valid: letters.map((bytes) => [bytes]) }),
     mutatedInputs({ valid: [[request]] }),
+    mutatedInputs({ valid: [[teaser.subarray(0, 48)]] }),
   ];
   return {
     draw: (random) => {
@@ -120,7 +124,9 @@ export function envelopes(): FuzzTarget {
       return [Uint8Array.of(layers.indexOf(draw)), ...draw(random)];
     },
     check: ([layer, ...parts]) =>
-      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest][layer?.[0] ?? 0]?.(parts),
+      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest, checkTeaser][
+        layer?.[0] ?? 0
+      ]?.(parts),
     shortRuns: 2_000,
     limitMs: 200,
   };
@@ -171,5 +177,15 @@ function checkJoinRequest([plain = NOTHING]: FuzzInput): void {
   assertInvariant(
     request === null || isDeepStrictEqual(request.keys, keys),
     'altered mail keys count as signed',
+  );
+}
+
+function checkTeaser([bytes = NOTHING]: FuzzInput): void {
+  const dated = decodeTeaser(bytes);
+  if (dated === null) return;
+  const again = decodeTeaser(encodeTeaser(dated));
+  assertInvariant(
+    again?.teaser.description === dated.teaser.description,
+    'a teaser’s description changes when it is encoded again',
   );
 }

@@ -1,4 +1,4 @@
-/** The joining peer's side of joining by mail: posts its request, notices a refusal, and authenticates the welcome. */
+/** The joining peer's side of joining by mail: posts its request, reads the teaser, notices a refusal, and authenticates the welcome. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -18,6 +18,7 @@ import type { MailData, MailStore } from './mail-store.ts';
 import { hasMark } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
+import { TeaserReader } from './teaser/teaser-reader.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
@@ -49,10 +50,12 @@ export class MailJoiner {
   #isUnanswered = false;
   /** Any holder of the link can post under it, so a notice there is only reported. */
   readonly refusalTag: string;
+  readonly teasers: TeaserReader;
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
+    this.teasers = new TeaserReader(deps.relays, deps.invite, deps.onChange);
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     // The greetings may have been posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
@@ -98,6 +101,7 @@ export class MailJoiner {
 
   close(): void {
     this.#abort.abort();
+    this.teasers.close();
     this.#alarm.clear();
   }
 

@@ -5,6 +5,7 @@
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
+import type { Teaser } from '../../../shared/mailbox/teaser.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
@@ -50,6 +51,7 @@ import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import type { Ringing } from './ringing.ts';
 import { SubscriptionStore } from './subscription-store.ts';
+import { TeaserPoster } from './teaser/teaser-poster.ts';
 import { WelcomeSightings } from './welcome-sightings.ts';
 import { composeWelcome } from './welcome.ts';
 
@@ -113,6 +115,7 @@ export class MailService {
   readonly #notices: NoticePoster;
   readonly #bans: BanNotices;
   readonly #refusals: RefusalNotices;
+  readonly #teasers: TeaserPoster;
   readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
   readonly #welcomes: WelcomeSightings;
@@ -200,6 +203,7 @@ export class MailService {
       onBanned: () => this.#bans.post(),
       onRefused: (admission) => this.#refusals.add(admission),
     });
+    this.#teasers = new TeaserPoster({ ...deps, relays, roster, state });
     this.#signalling = this.#plugSignalling();
     const joining = { keys, network, relays, state, onChange };
     if (group.current === null && invite !== null)
@@ -245,6 +249,11 @@ export class MailService {
     return this.#joiner?.isUnanswered === true;
   }
 
+  /** See `MailboxStatus.teaser`. */
+  get teaser(): Teaser | null {
+    return this.#joiner?.teasers.teaser ?? null;
+  }
+
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
@@ -280,7 +289,7 @@ export class MailService {
     await Promise.all([this.#owner.ringing.flush(), this.#poster.flush()]);
     await this.#owner.ringing.flush();
     if ((await this.#owner.ringing.duty()) === 'own') await this.#poster.flush();
-    await this.#notices.flush();
+    await Promise.all([this.#notices.flush(), this.#teasers.flush()]);
   }
 
   async close(): Promise<void> {
@@ -290,6 +299,7 @@ export class MailService {
     this.blobs.close();
     this.#poster.close();
     this.#notices.close();
+    this.#teasers.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#subscription.close();
@@ -419,6 +429,7 @@ export class MailService {
     this.#refusals.post();
     this.blobs.wake();
     this.#poster.wake();
+    this.#teasers.wake();
     onChange();
   }
 

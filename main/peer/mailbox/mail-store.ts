@@ -131,6 +131,8 @@ const STATE = v.object({
       isRefused: v.optional(v.literal(true)),
     }),
   ),
+  /** The last teaser that a relay has stored, by invite. */
+  teasers: v.optional(v.record(key, v.object({ digest: hex, writtenAt: count })), () => ({})),
   /** The evidence of a fork that a member has announced. */
   fork: hex,
   hasAnnouncedFork: v.boolean(),
@@ -161,6 +163,7 @@ function fresh(
     withoutQuorumSince: null,
     leftOutAt: 0,
     joining: null,
+    teasers: {},
     fork: '',
     hasAnnouncedFork: false,
   };

@@ -477,6 +477,7 @@ export class Mailbox {
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(service?.isUnanswered === true && { isUnanswered: true }),
+      ...(service?.teaser && { teaser: service.teaser }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };
   }

@@ -1,10 +1,12 @@
-/** Selects what a partial welcome carries however old it is: the description, the pinned messages and the open lists. */
+/** Selects what a newcomer sees first, however old it is: the description, the pinned messages and the open lists. */
 import type { InfoChange } from '../../../shared/group-info/records.ts';
 import type { Attribution } from '../../../shared/group-info/views.ts';
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import { sizeOf } from '../../../shared/mailbox/plan.ts';
+import type { TeaserPin } from '../../../shared/mailbox/teaser.ts';
 import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Text } from '../../../shared/record/contents.ts';
 import type { Decisions } from '../../../shared/record/decisions.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { filingIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
@@ -25,19 +27,24 @@ import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 /** Only the newest open lists are tried; the window lists no more either. */
 const LISTS_MAX = 100;
 
-interface HighlightDeps {
+export interface HighlightDeps {
   readonly group: GroupState;
   readonly history: History;
   readonly status: Pick<StatusReporter, 'current'>;
 }
 
-interface HighlightScope {
+interface LogScope {
   readonly commit: Seq;
   /** The detached and the pending records. */
   readonly unnumbered: readonly Message[];
+}
+
+interface HighlightScope extends LogScope {
   /** Whether the welcome tells the newcomer of this device. */
   readonly isIntroduced: (device: PeerKey) => boolean;
 }
+
+type Content = Pick<Text, 'file' | 'list' | 'text'>;
 
 /** An authorised change, with the record that makes it. */
 type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
@@ -85,6 +92,26 @@ export async function highlightRecords(
   return [...kept.values()];
 }
 
+/** The pinned messages as they read now, the latest pin first. A file without a caption is represented by its name. */
+export async function pinnedMessages(
+  deps: HighlightDeps,
+  scope: LogScope,
+): Promise<readonly TeaserPin[]> {
+  const { members, pins = [] } = deps.status.current();
+  if (pins.length === 0) return [];
+  const index = new RecordIndex(deps, scope);
+  await index.load();
+  const found: TeaserPin[] = [];
+  for (const pin of pins) {
+    const message = await index.find(pin.message);
+    const content = message && index.currentContentOf(message);
+    if (message === undefined || !content) continue;
+    const author = members.find(({ key }) => key === message.author)?.name ?? '';
+    found.push({ author, text: content.text || (content.file?.name ?? '') });
+  }
+  return found;
+}
+
 /** Records without a number go last, and compare as equal. */
 export function byLogOrder(a: Message, b: Message): number {
   const seqOf = (one: Message): number => (isEntry(one) ? one.seq : Number.MAX_SAFE_INTEGER);
@@ -102,14 +129,14 @@ function isEntry(record: Message): record is Entry {
 /** The group info records, the lists and the changes of messages. Signatures are checked on demand. */
 class RecordIndex {
   readonly #deps: HighlightDeps;
-  readonly #scope: HighlightScope;
+  readonly #scope: LogScope;
   readonly #decided: Decisions;
   readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
   readonly #lists: Message[] = [];
   readonly #leavers: Step[] = [];
   readonly #byTarget = new Map<MessageId, Message[]>();
 
-  constructor(deps: HighlightDeps, scope: HighlightScope) {
+  constructor(deps: HighlightDeps, scope: LogScope) {
     this.#deps = deps;
     this.#scope = scope;
     this.#decided = deps.group.roster?.decisionsFrom(1) ?? NOTHING_DECIDED;
@@ -180,12 +207,21 @@ class RecordIndex {
     return before !== undefined && filingIn(before.body) !== null ? [before, ...records] : records;
   }
 
-  #recordsOf(message: Message, isSigned: IsSigned): readonly Message[] {
-    const owner = this.#deps.group.personOf(message.author);
-    const steps = [
+  /** Null if the message is deleted or hidden. */
+  currentContentOf(message: Message): Content | null {
+    return this.#contentOf(message, this.#allStepsOf(message, this.#deps.history.isSigned));
+  }
+
+  #allStepsOf(message: Message, isSigned: IsSigned): readonly Step[] {
+    return [
       ...this.#stepsOf(message, (one) => !this.#isDeleted(one), isSigned),
       ...this.#leavers,
     ].sort((a, b) => byLogOrder(a.record, b.record));
+  }
+
+  #recordsOf(message: Message, isSigned: IsSigned): readonly Message[] {
+    const owner = this.#deps.group.personOf(message.author);
+    const steps = this.#allStepsOf(message, isSigned);
     const content = this.#contentOf(message, steps);
     if (content === null) return [];
     const needed = [
@@ -196,7 +232,7 @@ class RecordIndex {
     return [message, ...needed.flatMap((step) => step?.record ?? [])];
   }
 
-  #contentOf({ author, body }: Message, steps: readonly Step[]): { readonly list?: List } | null {
+  #contentOf({ author, body }: Message, steps: readonly Step[]): Content | null {
     const payload = payloadOf(body);
     if (payload.kind !== 'text') return null;
     const content = contentAfterChanges(payload, this.#deps.group.personOf(author), steps);

@@ -35,6 +35,7 @@ import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
+import { GroupTeaser } from './group-teaser.tsx';
 import { NoteToSend } from './note-to-send.tsx';
 import { PageWelcome } from './page-welcome.tsx';
 import './joining-window.css';
@@ -66,6 +67,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <div className="joining">
             <div className="joining-column">
               <Explanation phase={phase} />
+              {phase.teaser && phase.mail !== 'refused' && <GroupTeaser teaser={phase.teaser} />}
               <FirstTexts />
               <EarlyMessages isStalled={phase.mail === undefined || phase.mail === 'refused'} />
             </div>

@@ -1,7 +1,4 @@
-/**
- * What a browser shows while its join request goes by mail: the group, its people and its inviter, then what happens next.
- * Nothing of the conversation can be shown before a member has admitted the user.
- */
+/** What a browser shows while its join request goes by mail: the group, its people and its inviter, then what happens next. */
 import { Check, LoaderCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';

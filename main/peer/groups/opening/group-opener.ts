@@ -121,6 +121,7 @@ export interface OpeningAttempt {
   ban: Obstacle | null;
   /** The state of the join request in the mailbox; null if the join does not use the mailbox. */
   mail: MailRequestState;
+  teaser: JoiningPhase['teaser'];
   /** The last UNREACHABLE warning for each address. */
   readonly unreachable: Map<string, PeerError>;
 }
@@ -198,6 +199,7 @@ export class GroupOpener {
       obstacle: { notice: null },
       ban: null,
       mail: null,
+      teaser: undefined,
       unreachable: new Map(),
     };
     this.#attempt = attempt;
@@ -299,7 +301,8 @@ export class GroupOpener {
     if (attempt.earlyError !== null) return this.#onEnd(attempt, attempt.earlyError);
     if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
     else {
-      attempt.mail = mailRequestStateOf(attempt.peer.status().mailbox);
+      const { mailbox } = attempt.peer.status();
+      [attempt.mail, attempt.teaser] = [mailRequestStateOf(mailbox), mailbox?.teaser];
       this.#becomeJoining(attempt);
     }
     return ok(null);
@@ -311,19 +314,20 @@ export class GroupOpener {
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
-  #becomeJoining({ ban, mail, obstacle, opening }: OpeningAttempt): void {
+  #becomeJoining({ ban, mail, obstacle, opening, teaser }: OpeningAttempt): void {
     const { invite, target } = opening;
     const invited = invite !== null && { invited: inviteSummary(invite) };
     // While the request goes by mail, unreachable members are no obstacle.
-    const progress = ban ?? (mail === null ? obstacle : { notice: null, mail });
+    const progress =
+      ban ?? (mail === null ? obstacle : { notice: null, mail, ...(teaser && { teaser }) });
     this.#setPhase({ kind: 'joining', target, ...invited, ...progress });
   }
 
   #onMailboxStatus(attempt: OpeningAttempt, mailbox: MailboxStatus | undefined): void {
     if (this.#phase.kind !== 'joining' || attempt.ready !== null) return;
-    const mail = mailRequestStateOf(mailbox);
-    if (mail === attempt.mail) return;
-    attempt.mail = mail;
+    const [mail, teaser] = [mailRequestStateOf(mailbox), mailbox?.teaser];
+    if (mail === attempt.mail && teaser === attempt.teaser) return;
+    [attempt.mail, attempt.teaser] = [mail, teaser];
     this.#becomeJoining(attempt);
   }
 

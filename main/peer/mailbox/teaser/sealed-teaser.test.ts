@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { DESCRIPTION_LENGTH_MAX, PINS_MAX } from '../../../../shared/group-info/limits.ts';
+import { createIdentity } from '../../keys/identity.ts';
+import { createInvite, ticketOf } from '../../keys/invite.ts';
+import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { openTeaser, sealTeaser } from './sealed-teaser.ts';
+
+const ada = createIdentity();
+const newTicket = () => ticketOf(ada, createInvite(ada, { until: 0, uses: 50 }));
+const teaser = { description: 'Tuesdays at 7', pins: [{ author: 'Zoë', text: 'Bring 🎼' }] };
+const dated = { teaser, writtenAt: 1_000 };
+
+test('opens with its own invite only', () => {
+  const [ticket, other] = [newTicket(), newTicket()];
+  const { content, tag } = sealTeaser(dated, ticket, ada);
+  expect(openTeaser(content, ticket)).toEqual(dated);
+  expect(openTeaser(content, other)).toBeNull();
+  expect(sealTeaser(dated, other, ada).tag).not.toBe(tag);
+});
+
+test('another holder of the link can’t write one', () => {
+  const ticket = newTicket();
+  expect(openTeaser(sealTeaser(dated, ticket, createIdentity()).content, ticket)).toBeNull();
+});
+
+test('the largest keeps the description and the latest pins, at the size of the smallest', () => {
+  const ticket = newTicket();
+  const description = '🎼'.repeat(DESCRIPTION_LENGTH_MAX);
+  const pins = Array.from({ length: PINS_MAX }, (_, n) => ({
+    author: `${n}`,
+    text: 'x'.repeat(60_000),
+  }));
+  const { content } = sealTeaser({ teaser: { description, pins }, writtenAt: 1 }, ticket, ada);
+  expect(content.length).toBe(sealTeaser(dated, ticket, ada).content.length);
+  expect(content.length).toBeLessThan(ITEM_BYTES_MAX);
+  expect(openTeaser(content, ticket)?.teaser).toEqual({
+    description,
+    pins: pins.slice(0, 7).map(({ author }) => ({ author, text: `${'x'.repeat(999)}…` })),
+  });
+});

@@ -1,0 +1,48 @@
+/**
+ * A teaser on a relay. Tag and keys derive from the invite's private key, so only holders of the link can find and open it, and
+ * no member fetches it. The inviter's signature keeps one holder from forging it for the others.
+ *
+ *     secretbox of (signature 64 · teaser)
+ */
+import { type DatedTeaser, decodeTeaser, encodeTeaser } from '../../../../shared/mailbox/teaser.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../bytes.ts';
+import { hmac, type Identity, SIGNATURE_BYTES, verifySignature } from '../../keys/identity.ts';
+import type { Ticket } from '../../keys/invite.ts';
+import type { OutgoingItem } from '../../network/nostr-relays.ts';
+import { openWithKey, sealWithKey } from '../envelope.ts';
+
+function derive({ privateKey }: Ticket, purpose: string): Uint8Array {
+  return hmac(privateKey, encodeUtf8(`lockstep teaser ${purpose}\0`));
+}
+
+function signedBytes({ invite }: Ticket, encoded: Uint8Array): Uint8Array {
+  return concatBytes(encodeUtf8('lockstep teaser\0'), bytesOfHex(invite.key), encoded);
+}
+
+export function teaserTagOf(ticket: Ticket): string {
+  return hexOf(derive(ticket, 'tag'));
+}
+
+export function sealTeaser(dated: DatedTeaser, ticket: Ticket, inviter: Identity): OutgoingItem {
+  const encoded = encodeTeaser(dated);
+  const signed = concatBytes(inviter.sign(signedBytes(ticket, encoded)), encoded);
+  return {
+    signer: derive(ticket, 'signer'),
+    tag: teaserTagOf(ticket),
+    content: sealWithKey(derive(ticket, 'key'), signed),
+  };
+}
+
+/** Null unless the invite's maker has signed it for this invite. */
+export function openTeaser(sealed: Uint8Array, ticket: Ticket): DatedTeaser | null {
+  const opened = openWithKey(derive(ticket, 'key'), sealed);
+  if (opened === null || opened.length < SIGNATURE_BYTES) return null;
+  const [signature, encoded] = [
+    opened.subarray(0, SIGNATURE_BYTES),
+    opened.subarray(SIGNATURE_BYTES),
+  ];
+  return verifySignature(ticket.invite.maker, signedBytes(ticket, encoded), signature)
+    ? decodeTeaser(encoded)
+    : null;
+}

@@ -1,0 +1,129 @@
+/** The inviter's side of teasers: keeps a current one on the relays for each of this device's open invites. */
+import { isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
+import { isInviteUsable } from '../../../../shared/model.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import type { InviteState } from '../../../../shared/record/roster-state.ts';
+import { hexOf } from '../../bytes.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
+import { hmac, type Identity } from '../../keys/identity.ts';
+import { ticketOf } from '../../keys/invite.ts';
+import type { Relays } from '../../network/nostr-relays.ts';
+import { uncommittedOf } from '../../node/history.ts';
+import type { DetachedMessages } from '../../node/recent/detached-messages.ts';
+import type { CoreRunner } from '../../node/runtime/core-runner.ts';
+import type { MailRoster } from '../mail-roster.ts';
+import type { MailStore } from '../mail-store.ts';
+import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
+import { sealTeaser } from './sealed-teaser.ts';
+
+/** The newest invites get a teaser. Each costs a token of the relays' rate limit for every change. */
+const INVITES_MAX = 4;
+/** Relays forget, so an unchanged teaser is posted again after this long. */
+const REPOST_MS = 2 * 86_400_000;
+/** A wake after this long compares the pins' texts too, and retries a failed post. */
+const CHECK_MS = 60_000;
+
+export interface TeaserPosterDeps extends HighlightDeps {
+  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly detached: Pick<DetachedMessages, 'all'>;
+  readonly identity: Identity;
+  readonly relays: Pick<Relays, 'post'>;
+  readonly roster: Pick<MailRoster, 'relays'>;
+  readonly state: Pick<MailStore, 'changed' | 'data'>;
+}
+
+type OwnInvite = InviteState & { readonly mark: Uint8Array };
+
+export class TeaserPoster {
+  readonly #deps: TeaserPosterDeps;
+  readonly #abort = new AbortController();
+  #updating: Promise<void> = Promise.resolve();
+  #isUpdateQueued = false;
+  #checked = { outline: '', at: -Infinity };
+
+  constructor(deps: TeaserPosterDeps) {
+    this.#deps = deps;
+  }
+
+  /** Reading the pins' texts scans the log, so an edit of one waits for the next check or flush. */
+  wake(): void {
+    const { description, pins } = this.#deps.status.current();
+    const outline = JSON.stringify([this.#invites.map(({ key }) => key), description, pins]);
+    if (outline === this.#checked.outline && monotonicNow() < this.#checked.at + CHECK_MS) return;
+    this.#checked = { outline, at: monotonicNow() };
+    void this.flush();
+  }
+
+  /** Resolves once all teasers are current, or their posts have failed. */
+  flush(): Promise<void> {
+    if (this.#isUpdateQueued) return this.#updating;
+    this.#isUpdateQueued = true;
+    return (this.#updating = this.#updating.then(() => {
+      this.#isUpdateQueued = false;
+      return this.#abort.signal.aborted ? undefined : this.#update();
+    }));
+  }
+
+  close(): void {
+    this.#abort.abort();
+  }
+
+  get #invites(): readonly OwnInvite[] {
+    const { roster, self } = this.#deps.group;
+    const wall = wallNow();
+    return [...(roster?.invites.values() ?? [])]
+      .filter((one): one is OwnInvite => one.maker === self && one.mark !== null)
+      .filter((one) => one.device === undefined && isInviteUsable(one, wall))
+      .slice(-INVITES_MAX);
+  }
+
+  async #update(): Promise<void> {
+    const { identity, roster, state } = this.#deps;
+    const { teasers } = state.data;
+    const invites = this.#invites;
+    for (const key of Object.keys(teasers))
+      if (!invites.some((one) => one.key === key)) Reflect.deleteProperty(teasers, key);
+    const teaser =
+      invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
+    if (teaser === null) return;
+    // Keyed, so that the state file confirms no guess of a deleted text.
+    const digest = hexOf(hmac(identity.privateKey, encodeUtf8(JSON.stringify(teaser))));
+    const isDue = ({ key }: OwnInvite): boolean => {
+      const posted = teasers[key];
+      if (posted === undefined) return !isEmptyTeaser(teaser);
+      return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
+    };
+    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, teaser, digest)));
+  }
+
+  /** Null before the replica runs. */
+  async #compose(): Promise<Teaser | null> {
+    const { core, detached, status } = this.#deps;
+    const log = core.replica?.inspect();
+    if (log === undefined) return null;
+    const unnumbered = [...detached.all(), ...uncommittedOf(log)];
+    const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, unnumbered });
+    return { description: status.current().description?.text ?? '', pins };
+  }
+
+  async #post(invite: OwnInvite, teaser: Teaser, digest: string): Promise<void> {
+    const { identity, relays, roster, state } = this.#deps;
+    // Later than its predecessor, even if the clock was set back.
+    const writtenAt = Math.max(wallNow(), (state.data.teasers[invite.key]?.writtenAt ?? 0) + 1);
+    const result = await relays.post({
+      relays: roster.relays,
+      priority: () => 'receipt',
+      signal: this.#abort.signal,
+      build: () =>
+        Promise.resolve(
+          // The invite may have been revoked while the post waited for the rate limit.
+          this.#invites.some(({ key }) => key === invite.key)
+            ? sealTeaser({ teaser, writtenAt }, ticketOf(identity, invite), identity)
+            : null,
+        ),
+    });
+    if (result === null || result.storedAt.length === 0) return;
+    state.data.teasers[invite.key] = { digest, writtenAt };
+    state.changed();
+  }
+}

@@ -1,0 +1,33 @@
+/** The group's description and pinned messages, for a user who waits to be admitted. */
+import { Info, type LucideIcon, Pin } from 'lucide-react';
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Teaser } from '../../../shared/mailbox/teaser.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { MessageText } from '../../text/message-text.tsx';
+import './group-teaser.css';
+
+export function GroupTeaser({ teaser: { description, pins } }: { readonly teaser: Teaser }) {
+  return (
+    <ul className="teaser" aria-label={t.groupInfo.title}>
+      {description !== '' && <Item Icon={Info} head={t.groupInfo.description} text={description} />}
+      {pins.map(({ author, text }, at) => (
+        <Item key={at} Icon={Pin} head={sanitizeLine(author)} text={text} />
+      ))}
+    </ul>
+  );
+}
+
+function Item(props: { readonly Icon: LucideIcon; readonly head: string; readonly text: string }) {
+  const { head, Icon, text } = props;
+  const [isUnfolded, setUnfolded] = useState(false);
+  return (
+    <li>
+      <p className="teaser-head">
+        <Icon size={14} aria-hidden />
+        <bdi>{head}</bdi>
+      </p>
+      <MessageText text={text} unfolded={isUnfolded} onToggle={() => setUnfolded(!isUnfolded)} />
+    </li>
+  );
+}
