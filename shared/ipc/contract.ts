@@ -410,6 +410,8 @@ export interface PresenceView {
   readonly writing: readonly PersonKey[];
   /** Read receipts: each member's read position. */
   readonly readTo: Readonly<Record<PersonKey, Seq>>;
+  /** For each device, the newest of the user's messages that it has shown before that had a number. */
+  readonly readOwnTo?: Readonly<Record<PeerKey, MessageId>>;
   /** Each member's last-seen state, persisted across restarts. */
   readonly lastSeen: Readonly<Record<PeerKey, LastSeen>>;
   /** The members that currently receive this peer's protocol trace. */

@@ -103,6 +103,11 @@ export type FileMail =
   | { readonly kind: 'downloading' | 'not-uploaded' | 'gone' | 'unreachable' | 'metered' }
   | { readonly kind: 'too-large' };
 
+/** Whether the upload of the user's file has ended with a copy on a server. */
+export function isOnServer(mail: FileMail | null | undefined): boolean {
+  return (mail?.kind === 'stored' || mail?.kind === 'refused') && mail.copies > 0;
+}
+
 /** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
 export const INVITE_GRACE_MS = 3 * 86_400_000;
 

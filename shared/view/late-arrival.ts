@@ -35,3 +35,8 @@ export function finalArrival(
   if (arrivals.waited.has(entry.id)) return arrivals.waited.get(entry.id);
   return entry.author === arrivals.self ? undefined : lateArrival(entry, clocks);
 }
+
+/** Whether a message stands below one that was written clearly later. Only then is its arrival time worth showing. */
+export function isOutOfOrder(sentAt: number, newestAbove: number): boolean {
+  return newestAbove - sentAt > LATE_MS;
+}

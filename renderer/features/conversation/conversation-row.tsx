@@ -4,17 +4,17 @@ import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
+import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolRun } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { isFileLocalOnly, isLocalOnly, isReadByAll } from '../../store/conversation/holders.ts';
-import { describeUpload, mailProgressOf } from '../../store/conversation/mail-progress.ts';
+import { deliveryOf } from '../../store/conversation/delivery.ts';
 import {
-  awaitedBy,
   continuesGroup,
   describePendingJoin,
   describeRow,
   describeRun,
+  newestOwnMessage,
   type SystemRow,
   type RowWithContext,
   type ShownRow,
@@ -62,8 +62,11 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     today,
   } = props;
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.self)));
+  const delivery = useChat(
+    useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
+  );
   if (row.kind === 'gap') return <GapLine />;
-  const { beginsDay, isOutOfOrder } = inCalendar(row.sentAt, newestAbove, today);
+  const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
@@ -84,7 +87,9 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           {...row}
           {...display}
           seqAbove={seqAbove}
-          isLate={isOutOfOrder}
+          delivery={delivery}
+          arrivedAt={isOutOfOrder(row.sentAt, newestAbove) ? row.arrivedAt : undefined}
+          isLate={isOfOtherDay}
           today={today}
           self={props.self}
           isLast={props.isLast}
@@ -106,28 +111,17 @@ function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow 
   return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
 }
 
-/** The author's name and colour and the delivery state of a message. Null for other rows. */
+/** The author's name and colour and the state of a message. Null for other rows. */
 function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
   if (row.kind !== 'message') return null;
-  const { author, seq } = row;
-  const mail = mailProgressOf(chat, row);
-  // With the mailbox, a message without a number looks like any other.
-  const state = mail !== null && seq === null ? 'provisional' : stateIn(chat, row);
-  const isHeldBack = mail === null && author === self && isLocalOnly(chat, row);
-  const digest = row.content.kind === 'text' ? row.content.file?.digest : undefined;
-  const file = digest === undefined ? undefined : chat.files.get(digest);
-  const isUndelivered = author === self && file !== undefined && isFileLocalOnly(chat.status, file);
+  const { author, content, id } = row;
+  const digest = content.kind === 'text' ? content.file?.digest : undefined;
   return {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
-    state,
-    isHeldBack,
-    ...mail,
-    isUndelivered,
-    uploadNote: isUndelivered ? describeUpload(file.mail) : null,
-    repairs: file?.repairs ?? 0,
-    isRead: author === self && seq !== null && isReadByAll(chat, seq),
-    awaited: awaitedBy(chat, isHeldBack ? 'unsent' : state),
+    state: stateIn(chat, row),
+    isNewestOwn: author === self && id === newestOwnMessage(chat.conversation, self),
+    repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
 }
 
@@ -139,7 +133,7 @@ function inCalendar(sentAt: number, newestAbove: number, today: number) {
   const [written, begun] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
   return {
     beginsDay: written > begun && written <= today,
-    isOutOfOrder: written < begun || written > today,
+    isOfOtherDay: written < begun || written > today,
   };
 }
 

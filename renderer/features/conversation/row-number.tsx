@@ -1,24 +1,21 @@
 /** A message's sequence number and delivery tick, at the right of its row. */
-import { Check, CheckCheck, Clock, Mail } from 'lucide-react';
-import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { Check, CheckCheck, Clock } from 'lucide-react';
+import type { Delivery } from '../../store/conversation/delivery.ts';
 
-/** Delivery state of an own message: only on this computer, left in the mailbox, delivered to others, or read by all. */
-export type DeliveryTick = 'waits' | 'left' | 'arrived' | 'read';
+export type DeliveryTick = Delivery['kind'];
 
-const SIGNS = { waits: Clock, left: Mail, arrived: Check, read: CheckCheck };
+/** Read differs from delivered in weight as well as in colour. */
+const SIGNS = {
+  sending: { Sign: Clock, size: 12, strokeWidth: 2 },
+  refused: { Sign: Clock, size: 12, strokeWidth: 2 },
+  sent: { Sign: Check, size: 15, strokeWidth: 1.75 },
+  delivered: { Sign: CheckCheck, size: 15, strokeWidth: 1.75 },
+  read: { Sign: CheckCheck, size: 15, strokeWidth: 3.25 },
+} satisfies Record<DeliveryTick, unknown>;
 
 export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
-  // Touch mode uses one icon for both sent and delivered, as other messengers do.
-  const sign = useIsTouch() && tick === 'left' ? 'arrived' : tick;
-  const Sign = SIGNS[sign];
-  return (
-    <Sign
-      className="tick"
-      data-tick={tick}
-      size={sign === 'waits' || sign === 'left' ? 12 : 15}
-      aria-hidden
-    />
-  );
+  const { Sign, ...look } = SIGNS[tick];
+  return <Sign className="tick" data-tick={tick} {...look} aria-hidden />;
 }
 
 export function RowNumber(props: {

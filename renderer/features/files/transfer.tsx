@@ -4,8 +4,6 @@ import { useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
-import { awaitedHolders } from '../../store/conversation/holders.ts';
-import { describeUpload } from '../../store/conversation/mail-progress.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -56,11 +54,16 @@ function isWaitingForSource({ isWanted, sources }: FileState): boolean {
   return isWanted && sources === 0;
 }
 
-/** Why the file servers don't bring a wanted file now, and what will. Null if they do, or play no part. */
-function describeMailWait({ mail }: FileState): string | null {
-  const kind = mail?.kind;
-  const isWaiting = kind === 'gone' || kind === 'not-uploaded' || kind === 'unreachable';
-  return isWaiting ? t.delivery.download[kind] : null;
+/** Says what will bring a wanted file that has no source now. */
+function useWaitNote({ mail }: FileState): string {
+  const isCutOff = useChat(isPageCutOff);
+  const { gone, later, needsConnection, unreachable } = t.delivery.download;
+  if (mail?.kind === 'not-uploaded') return later;
+  if (mail?.kind === 'gone') return `${gone} ${later}`;
+  if (mail?.kind === 'unreachable') return unreachable;
+  // No server will bring the file, and routers may forbid a page's connection to members who are online.
+  const byPeer = isCutOff ? needsConnection : later;
+  return mail?.kind === 'too-large' ? `${t.delivery.tooLarge.note} ${byPeer}` : byPeer;
 }
 
 export function SaveButton({ isTabbable, message }: AttachmentProps) {
@@ -123,20 +126,10 @@ export function DownloadRing({ isTabbable, message, state: { here, size } }: Tra
   );
 }
 
-/** Says when a picture that no connected peer has will come. */
-function useLaterNote({ file, reduced, state }: TransferProps): string {
-  const awaited = useChat(({ status }) => awaitedHolders(status, state));
-  const byMail = describeMailWait(state);
-  if (byMail !== null) return byMail;
-  const hasCopy = reduced !== undefined || file.thumbnail.length > 0;
-  if (hasCopy) return t.files.fullSizeLater(awaited);
-  return awaited === '' ? t.files.notYet : t.files.pictureLater(awaited);
-}
-
 /** Overlay of a picture that is not downloaded. Without a source it shows at most an icon; the lightbox has the reason. */
 export function PictureProgress(props: TransferProps) {
   const { reduced, state } = props;
-  const note = useLaterNote(props);
+  const note = useWaitNote(props.state);
   if (!state.isWanted) {
     return (
       <div className="picture-state">
@@ -153,32 +146,27 @@ export function PictureProgress(props: TransferProps) {
 
 /** Explains in the lightbox why a smaller copy is shown instead of the original. */
 export function MissingPictureHint(props: TransferProps) {
-  const note = useLaterNote(props);
+  const note = useWaitNote(props.state);
   if (!isWaitingForSource(props.state)) return <DownloadProgress {...props} />;
   return <span className="transfer transfer-nobody">{note}</span>;
 }
 
 export function DownloadStatus({ of }: { readonly of: FileState }) {
   const { here, size, sources } = of;
-  const awaited = useChat(({ status }) => (sources === 0 ? awaitedHolders(status, of) : ''));
-  const isCutOff = useChat(isPageCutOff);
+  const note = useWaitNote(of);
   if (sources > 0) return <span>{t.files.coming(here, size)}</span>;
-  const byPeer = awaited === '' ? t.files.nobody : t.delivery.waitsFor(awaited);
-  // Routers may forbid a page's connection to members who are online.
-  const reason = describeMailWait(of) ?? (isCutOff ? t.files.needsConnection : null);
-  return (
-    <span className="transfer-nobody" title={reason === null ? t.files.nobodyHint : undefined}>
-      {of.mail?.kind === 'too-large' && `${t.delivery.tooLarge.note} `}
-      {reason ?? byPeer}
-    </span>
-  );
+  return <span className="transfer-nobody">{note}</span>;
 }
 
 /** An album has one tick, so each of its pictures shows its own upload. */
 export function TileUpload({ isTile, state }: AttachmentStateProps) {
   if (isTile !== true || state?.isUndelivered !== true) return null;
-  const note = describeUpload(state.mail);
-  if (note === null) return null;
+  const { mail } = state;
+  if (mail?.kind !== 'uploading' && mail?.kind !== 'refused') return null;
+  const note =
+    mail.kind === 'uploading'
+      ? t.delivery.uploading(Math.floor(100 * mail.fraction))
+      : t.delivery.refused;
   return <CloudUpload className="picture-later" aria-label={note} />;
 }
 

@@ -79,7 +79,7 @@ function DownloadHint(props: AttachmentStateProps & { readonly isAwaited: boolea
   if (state?.isWanted !== true)
     return isVoice(file) && isDownloaded(state) ? null : t.files.size(file.size);
   if (state.sources > 0 || isAwaited) return <DownloadProgress {...props} state={state} />;
-  return <span className="transfer-nobody">{t.files.notYet}</span>;
+  return t.files.size(file.size);
 }
 
 /** True for a voice message until the user first plays it. */

@@ -1,16 +1,28 @@
 /** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
 import { useCallback } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
-import { isCurrentMember, type PeerKey, type PeerStatus } from '../../../shared/model.ts';
+import { isOnServer } from '../../../shared/mailbox/status.ts';
+import {
+  type FileState,
+  isCurrentMember,
+  type PeerKey,
+  type PeerStatus,
+} from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { isFileLocalOnly, ownerNamesOf, readersOf } from '../../store/conversation/holders.ts';
-import { describeUpload, mailHoldersOf } from '../../store/conversation/mail-progress.ts';
+import { deliveryOf, describeDelivery } from '../../store/conversation/delivery.ts';
+import {
+  fileHoldersOf,
+  holdersOf,
+  ownerNamesOf,
+  readersOf,
+} from '../../store/conversation/holders.ts';
 import { versionsOf } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
-import { authorName, deviceName } from '../../store/selectors.ts';
+import { authorName, awaitedVoters, canSendToGroup, deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -32,10 +44,17 @@ export function MessageDetails(props: {
   const status = useChat((state) => state.status);
   const earlier = versionsOf(conversation, message, details?.versions ?? []).slice(0, -1);
   const presence = useChat((state) => state.presence);
-  const readers = readersOf({ presence, status }, message);
+  const readers = readersOf({ presence, status }, message).map((who) => authorName(status, who));
+  const delivery = useChat(useShallow((chat) => deliveryOf(chat, message)));
   return (
     <Dialog title={t.about.title} onClose={onClose}>
       <dl className="message-facts">
+        {delivery !== null && (
+          <>
+            <dt>{t.about.delivery}</dt>
+            <dd>{describeDelivery(delivery)}</dd>
+          </>
+        )}
         <dt>{t.about.written}</dt>
         <dd>
           <RichSentence
@@ -43,7 +62,7 @@ export function MessageDetails(props: {
           />
         </dd>
         <dt>{t.about.number}</dt>
-        <dd>{seq === null ? t.about.noNumber : t.about.numberIs(seq)}</dd>
+        <dd>{seq === null ? explainMissingNumber(status) : t.about.numberIs(seq)}</dd>
         {seq !== null && (
           <>
             <dt>{t.about.final}</dt>
@@ -81,7 +100,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const status = useChat((state) => state.status);
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
-  const { lacking, leftFor, stored } = mailHoldersOf({ deliveries, presence, status }, message);
+  const { lacking, leftFor, stored } = holdersOf({ deliveries, presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
   const holders = t.and(namesOf(stored));
   const isComplete = status?.members
@@ -93,7 +112,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
       <dd>{isComplete ? holders : <RichSentence of={t.about.asFarAsHeard(holders)} />}</dd>
       {leftFor.length > 0 && (
         <>
-          <dt>{t.mailbox.delivery.leftLabel}</dt>
+          <dt>{t.about.leftFor}</dt>
           <dd>{deviceNames(status, leftFor)}</dd>
         </>
       )}
@@ -120,15 +139,11 @@ function FileHolders({
   const status = useChat((state) => state.status);
   const file = useChat(({ files }) => files.get(digest));
   if (file === undefined) return null;
-  const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
   const { mail } = file;
-  const { awaitedBy = [], receivedBy = [] } = mail !== undefined && 'copies' in mail ? mail : {};
-  const onlyHere = isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere.long;
-  const others = [...new Set([...file.holders, ...receivedBy])].filter(
-    (holder) => !gone.some(({ key }) => key === holder),
-  );
+  const awaitedBy = mail !== undefined && 'awaitedBy' in mail ? mail.awaitedBy : [];
+  const note = explainFile(file, isReduced);
   const own = file.here === file.size && status !== null ? [status.key] : [];
-  const names = ownerNamesOf(status, [...others, ...own]);
+  const names = ownerNamesOf(status, [...fileHoldersOf(status, file), ...own]);
   return (
     <>
       <dt>{t.delivery.holders}</dt>
@@ -136,12 +151,12 @@ function FileHolders({
         <RichSentence
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
-        {isFileLocalOnly(status, file) && <p>{describeUpload(mail) ?? onlyHere}</p>}
+        {note !== null && canSendToGroup(status) && <p>{note}</p>}
         {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge.note}</p>}
       </dd>
       {awaitedBy.length > 0 && (
         <>
-          <dt>{t.delivery.upload.awaitedBy}</dt>
+          <dt>{t.delivery.awaitedBy}</dt>
           <dd>
             <RichSentence of={t.about.asFarAsHeard(deviceNames(status, awaitedBy))} />
           </dd>
@@ -149,6 +164,19 @@ function FileHolders({
       )}
     </>
   );
+}
+
+/** What the user should know about their own file; null if nothing. */
+function explainFile({ isUndelivered, mail }: FileState, isReduced: boolean): string | null {
+  if (mail?.kind === 'refused' && isOnServer(mail)) return t.delivery.oneServer;
+  if (!isUndelivered) return null;
+  if (mail?.kind === 'uploading' || mail?.kind === 'refused') return t.delivery.keepOpen;
+  return isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere;
+}
+
+function explainMissingNumber(status: PeerStatus | null): string {
+  if (status === null || !canSendToGroup(status)) return t.states.stranded.long;
+  return t.about.noNumber(awaitedVoters(status));
 }
 
 function deviceNames(status: PeerStatus | null, keys: readonly PeerKey[]): string {

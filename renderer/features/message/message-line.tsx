@@ -1,6 +1,6 @@
 /**
- * One message: author, quoted message, body and reactions. The sequence number is at the right. The delivery state is
- * shown there as a label, a tooltip and screen reader text, and never changes the row's height.
+ * One message: author, quoted message, body and reactions. The sequence number and the tick are at the right. The
+ * delivery is also a tooltip and screen reader text, and its changes never change the row's height.
  */
 import { TriangleAlert } from 'lucide-react';
 import {
@@ -14,8 +14,7 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { readersOf } from '../../store/conversation/holders.ts';
-import { explainMail, type MailProgress } from '../../store/conversation/mail-progress.ts';
+import { type Delivery, describeDelivery } from '../../store/conversation/delivery.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -23,7 +22,7 @@ import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '.
 import { MessageText } from '../../text/message-text.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { type DeliveryTick, RowNumber } from '../conversation/row-number.tsx';
+import { RowNumber } from '../conversation/row-number.tsx';
 import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
 import { useGap } from '../conversation/use-gap.ts';
 import { AttachedFile } from '../files/attachment.tsx';
@@ -42,8 +41,7 @@ import { Reactions } from './reactions.tsx';
 import '../files/album.css';
 
 type MessageLineProps = MessageRow &
-  AlbumTile &
-  Partial<MailProgress> & {
+  AlbumTile & {
     readonly name: string;
     readonly colour: number;
     /** The message was written on another day than that of the divider above it. */
@@ -53,18 +51,11 @@ type MessageLineProps = MessageRow &
     readonly self: PersonKey;
     /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
-    /** Names of the members needed to make the message final; may be empty. */
-    readonly awaited: string;
-    /** An own message that no other member has yet. */
-    readonly isHeldBack: boolean;
-    /** An own message whose file neither another member nor two file servers have yet. */
-    readonly isUndelivered: boolean;
-    /** How far such a file has got towards the file servers; null if it needs a connection. */
-    readonly uploadNote: string | null;
+    readonly delivery: Delivery | null;
+    /** The user's newest message, which shows its delivery in words. */
+    readonly isNewestOwn: boolean;
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;
-    /** An own message that all members have read. */
-    readonly isRead: boolean;
     /** First of an author's consecutive rows; it shows the name. */
     readonly first: boolean;
     readonly isLast: boolean;
@@ -77,11 +68,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
   const { isActive: isBusy, ...handlers } = useActive(id);
-  // Only the tooltip lists the readers, so other rows skip the computation.
-  const readers = useChat((chat) =>
-    isBusy && author === self ? t.and(readersOf(chat, props)) : '',
-  );
-  const words = describeState(props, readers);
+  const words = describeState(props);
   const gap = useGap(props.seqAbove, seq, isBusy);
   const { toggleSelected: choose } = useActions();
   const isChosen = useChat(({ selection }) => selection?.messages.has(id));
@@ -93,7 +80,9 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   return (
     <article
       className="row row-message"
-      aria-label={[name, time, arrived, words.short].filter((part) => part !== '').join(', ')}
+      aria-label={[name, time, arrived, words.short, words.delivery]
+        .filter((part) => part !== '')
+        .join(', ')}
       data-seq={seq ?? undefined}
       data-state={state}
       data-message={id}
@@ -101,8 +90,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-own={author === self}
       data-first={first}
       data-late={isLate}
-      data-held-back={props.isHeldBack}
-      data-undelivered={waitsForFile(props)}
+      data-delivery={props.delivery?.kind}
       data-tile={columns > 1}
       data-album={columns > 1 ? props.part : undefined}
       data-line-start={(props.isOpen && props.column === 0) || undefined}
@@ -164,9 +152,9 @@ function MessageParts(
     <RowNumber
       text={isTouch ? [place, time].filter((part) => part !== '').join(' · ') : place}
       gap={props.gap}
-      note={explainsFile(props) ? undefined : words.note}
-      title={`${words.long}\n${written}`}
-      tick={author === self ? tickOf(props) : null}
+      note={hasDeliveryNote(props) ? words.delivery : undefined}
+      title={[words.delivery, words.long, written].filter((line) => line !== '').join('\n')}
+      tick={props.delivery?.kind ?? null}
     />
   );
   const head = first && (
@@ -229,7 +217,7 @@ function MessageHead(
   );
 }
 
-/** Empty unless the message arrived late. */
+/** Empty unless the message is out of order. */
 function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string {
   return arrivedAt === undefined ? '' : t.delivery.arrived(formatArrival(arrivedAt, sentAt, today));
 }
@@ -333,66 +321,20 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {reactions !== undefined && (
         <Reactions message={id} reactions={reactions} self={props.self} isTabbable={isActive} />
       )}
-      {hasMailLine(props) && <p className="row-mail">{mailLineText(props)}</p>}
+      {hasDeliveryLine(props) && <p className="row-delivery">{describeState(props).delivery}</p>}
     </div>
   );
 }
 
-function hasMailLine({ columns, isLast, mailStep = 'plain' }: MessageLineProps): boolean {
-  return isLast && columns === 1 && mailStep !== 'plain';
+function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): boolean {
+  return isNewestOwn && columns === 1 && delivery !== null;
 }
 
-/**
- * “Sent”, “Delivered” or “Read”, below the user's message if it is the newest; never more than its tick claims. An empty
- * line keeps its height.
- */
-function mailLineText(row: MessageLineProps): string | undefined {
-  if (explainsFile(row)) return row.uploadNote ?? t.mailbox.delivery.withoutFile;
-  if (waitsForFile(row)) return '';
-  return tickOf(row) === 'read' ? t.mailbox.delivery.read : row.mailNote;
-}
-
-/** The message's file is not in the mailbox. The mail line then says so, in place of the note. */
-function explainsFile(row: MessageLineProps): boolean {
-  return (
-    hasMailLine(row) && (row.mailStep === 'left' || row.uploadNote !== null) && waitsForFile(row)
-  );
-}
-
-/** The delivery tick of an own message; null if it can no longer be delivered. */
-function tickOf(row: MessageLineProps): DeliveryTick | null {
-  const { isHeldBack, isRead, state } = row;
-  if (waitsForFile(row) || row.mailStep === 'posting') return 'waits';
-  if (row.mailStep === 'left') return 'left';
-  if (row.mailStep === 'plain') return null;
-  switch (state) {
-    case 'final':
-      if (isHeldBack) return 'waits';
-      return isRead ? 'read' : 'arrived';
-    case 'provisional':
-      return 'arrived';
-    case 'pending':
-    case 'unsent':
-      return 'waits';
-    case 'doubtful':
-    case 'stranded':
-      return null;
-  }
-}
-
-/** The message's file holds its tick back. Without file servers, a reduced picture stands in for the file. */
-function waitsForFile({
-  isHeldBack,
-  isUndelivered,
-  mailStep,
-  content,
-  state,
-  uploadNote,
-}: MessageLineProps): boolean {
-  if (uploadNote !== null) return true;
-  if (mailStep === 'posting' || (content.kind === 'text' && content.reduced !== undefined))
-    return false;
-  return isUndelivered && (state === 'provisional' || (state === 'final' && !isHeldBack));
+/** The words stand at the tick where an album has no room for a line, and while an older message's file is uploaded. */
+function hasDeliveryNote(row: MessageLineProps): boolean {
+  const { delivery, isNewestOwn } = row;
+  if (delivery === null || hasDeliveryLine(row)) return false;
+  return isNewestOwn || delivery.kind === 'refused' || 'percent' in delivery;
 }
 
 /** Links and selected text get the native context menu, for copying. */
@@ -448,65 +390,15 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   }
 }
 
-function describeUndelivered({ uploadNote }: MessageLineProps): typeof t.delivery.fileOnlyHere {
-  if (uploadNote === null) return t.delivery.fileOnlyHere;
-  return { note: uploadNote, short: uploadNote, long: t.delivery.upload.keepOpen };
-}
-
-/** The text shown in place of the sequence number, with a short and a full explanation. */
-function describeState(
-  row: MessageLineProps,
-  readers: string,
-): {
-  readonly place: string;
-  readonly short: string;
-  readonly long: string;
-  readonly note?: string;
-} {
-  const number = String(row.seq);
-  const place = `#${number}`;
-  if (waitsForFile(row))
-    return { ...describeUndelivered(row), place: row.seq === null ? '' : place };
-  const { deliveredTo = '', leftFor = '', mailNote = '', mailStep } = row;
-  if (mailStep !== undefined && !row.isRead) {
-    const mail = { deliveredTo, leftFor, mailStep };
-    const short = row.seq === null ? t.states.provisional.short : t.states.final.short(number);
-    const long = row.seq === null ? t.mailbox.delivery.noNumber : t.states.final.long(row.seq);
-    const read = readers === '' ? [] : [t.states.arrived.long(readers)];
-    return {
-      place: row.seq === null ? '' : place,
-      short: [short, mailNote].filter((part) => part !== '').join(', '),
-      long: [...explainMail(mail), ...read, long].join('\n'),
-    };
-  }
-  const reach = row.isRead ? t.states.read.long : t.states.arrived.long(readers);
-  const came = row.author === row.self ? `${reach}\n` : '';
-  switch (row.state) {
-    case 'final':
-      if (row.isHeldBack) return { ...t.states.unsent, long: t.states.unsent.long(row.awaited) };
-      return {
-        place,
-        short: `${t.states.final.short(number)}${row.isRead ? `, ${t.states.read.short}` : ''}`,
-        long: `${came}${t.states.final.long(row.seq ?? 0)}`,
-      };
-    case 'doubtful':
-      return {
-        place,
-        short: t.states.doubtful.short(number),
-        long: t.states.doubtful.long(row.seq ?? 0),
-      };
-    case 'stranded':
-      return t.states.stranded;
-    case 'provisional':
-      return {
-        place: '',
-        short: t.states.provisional.short,
-        long: t.states.provisional.long(row.awaited),
-      };
-    case 'pending':
-    case 'unsent': {
-      const words = t.states[row.state];
-      return { ...words, long: words.long(row.awaited) };
-    }
-  }
+/** The number or what stands in its place, its short and its full explanation, and the delivery. Each may be empty. */
+function describeState({
+  delivery,
+  seq,
+  state,
+}: MessageLineProps): Readonly<Record<'place' | 'short' | 'long' | 'delivery', string>> {
+  const words = { delivery: delivery === null ? '' : describeDelivery(delivery) };
+  if (state === 'stranded') return { ...words, ...t.states.stranded };
+  if (seq === null) return { ...words, place: '', short: '', long: '' };
+  const { long, short } = t.states[state === 'doubtful' ? 'doubtful' : 'final'];
+  return { ...words, place: `#${seq}`, short: short(String(seq)), long: long(seq) };
 }

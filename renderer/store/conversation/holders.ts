@@ -1,5 +1,4 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
-import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FileState,
@@ -7,35 +6,31 @@ import {
   type PeerStatus,
   type PeerKey,
   type PersonKey,
-  type Seq,
 } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import {
-  authorName,
-  awaitedAmong,
-  canSendToGroup,
-  isSelf,
-  peopleOf,
-  readPositionOf,
-} from '../selectors.ts';
+import { authorName, isSelf, readPositionOf } from '../selectors.ts';
 import type { MessageRow } from './rows.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];
-  /** Members that lacked the message at last contact. */
+  /** Members for whom the message waits on relays. */
+  readonly leftFor: readonly PeerKey[];
+  /** Other members that lacked the message at last contact. */
   readonly lacking: readonly PeerKey[];
 }
 
 /**
  * The author and this peer always have the message. For each other member, this peer knows the sequence number that
- * they had stored at last contact, and the user's messages that they have ordered. Members never contacted are omitted.
+ * they had stored at last contact, and the user's messages that they have ordered or acknowledged by mail. Members
+ * never contacted are omitted.
  */
 export function holdersOf(
-  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
+  { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): Holders {
-  if (status === null) return { stored: [], lacking: [] };
+  if (status === null) return { stored: [], leftFor: [], lacking: [] };
+  const mail = deliveries.find(({ message }) => message === id);
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
   const others = status.members
     .filter(
@@ -45,15 +40,32 @@ export function holdersOf(
   const heard = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
   const isKnown = (key: PeerKey): boolean =>
-    (seq !== null && heard(key) >= seq) || presence.lastSeen[key]?.holds?.includes(id) === true;
+    (seq !== null && heard(key) >= seq) ||
+    presence.lastSeen[key]?.holds?.includes(id) === true ||
+    mail?.deliveredTo.includes(key) === true;
   // A row does not say which of its author's devices has written it.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
   const writer = isSelf(status, author) || ofAuthor.some(isKnown) ? undefined : ofAuthor[0];
   const has = (key: PeerKey): boolean => key === writer || isKnown(key);
+  const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
+  const lacks = (key: PeerKey): boolean => !has(key) && !leftFor.includes(key) && heard(key) > 0;
   return {
     stored: [...others.filter(has), status.key],
-    lacking: seq === null ? [] : others.filter((key) => !has(key) && heard(key) > 0),
+    leftFor,
+    lacking: seq === null ? [] : others.filter(lacks),
   };
+}
+
+/** The other current devices that are known to have all of a file. */
+export function fileHoldersOf(
+  status: PeerStatus | null,
+  { holders, mail }: FileState,
+): readonly PeerKey[] {
+  const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
+  const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
+  return [...new Set([...holders, ...receivedBy])].filter(
+    (holder) => !gone.some(({ key }) => key === holder),
+  );
 }
 
 /** One name for each owner of these devices: “you”, “Ben”, “Ada (2 devices)”. */
@@ -72,56 +84,24 @@ export function ownerNamesOf(
   });
 }
 
-/** The members whose read receipt covers a message, except its author. */
+/** The persons in the group besides the user. */
+export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
+  return personsOf(status?.members ?? [])
+    .filter((person) => isCurrentMember(person) && !isSelf(status, person.key))
+    .map(({ key }) => key);
+}
+
+/** The persons whose read receipt covers a message, except its author and the user. */
 export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  { author, seq }: Pick<MessageRow, 'author' | 'seq'>,
-): readonly string[] {
-  return personsOf(status?.members ?? [])
-    .filter(({ key }) => key !== author && !isSelf(status, key))
-    .filter(({ key }) => seq !== null && readPositionOf({ presence, status }, key) >= seq)
-    .map(({ key }) => authorName(status, key));
-}
-
-/** Whether all other members have read up to this sequence number, as far as they share read receipts. */
-export function isReadByAll(
-  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  seq: Seq,
-): boolean {
-  const others = personsOf(status?.members ?? []).filter(
-    (member) => !isSelf(status, member.key) && isCurrentMember(member),
+  { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
+): readonly PersonKey[] {
+  const marks = isSelf(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
+  // An author's message ids sort by time.
+  const byId = marks.flatMap(([key, last]) =>
+    id <= last ? personOf(key, status?.members ?? []) : [],
   );
-  return (
-    others.length > 0 && others.every(({ key }) => readPositionOf({ presence, status }, key) >= seq)
-  );
-}
-
-/**
- * Whether no other member has this message yet. It may be final nonetheless: in a group of two, one member can be a
- * quorum. False in a read-only group, where this peer no longer learns what the others have.
- */
-export function isLocalOnly(
-  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
-  message: Pick<MessageRow, 'author' | 'id' | 'seq'>,
-): boolean {
-  if (status === null || !canSendToGroup(status)) return false;
-  if (status.peers.some(({ connected }) => connected)) return false;
-  const { lacking, stored } = holdersOf({ presence, status }, message);
-  const isUnaccepted = status.direct !== undefined && partnerOf(status) === null;
-  return (lacking.length > 0 || isUnaccepted) && stored.length === 1;
-}
-
-/** Whether the user has sent a file that no other member has downloaded yet. False if there are no other members. */
-export function isFileLocalOnly(status: PeerStatus | null, { isUndelivered }: FileState): boolean {
-  if (!isUndelivered || status === null || !canSendToGroup(status)) return false;
-  return status.members.some((member) => member.key !== status.key && isCurrentMember(member));
-}
-
-/** The offline members known to have a missing file: “Ann”, or “Ann or Ben”. Empty if there are none. */
-export function awaitedHolders(status: PeerStatus | null, { holders }: FileState): string {
-  const away = status === null ? [] : peopleOf(status).away;
-  // Senders come first among the holders.
-  const people = new Set(holders.map((holder) => personOf(holder, status?.members ?? [])));
-  const having = [...people].flatMap((holder) => away.filter(({ key }) => key === holder));
-  return awaitedAmong(having) || awaitedAmong(having.slice(0, 1));
+  const hasRead = (who: PersonKey): boolean =>
+    byId.includes(who) || (seq !== null && readPositionOf({ presence, status }, who) >= seq);
+  return recipientsOf(status).filter((who) => who !== author && hasRead(who));
 }

@@ -3,6 +3,7 @@
  * row on every render: nothing here scans the whole conversation.
  */
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { MessageId, PeerStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
@@ -10,22 +11,14 @@ import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.t
 import { rowAsText } from '../../../shared/view/row-text.ts';
 import type { MessageRowContent, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
-import {
-  authorName,
-  awaitedAmong,
-  awaitedVoters,
-  canSendToGroup,
-  nameOf,
-  peopleOf,
-  personEntryOf,
-} from '../selectors.ts';
+import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 
 /**
- * Delivery state of a message.
+ * A message's way to its number. delivery.ts says who has it.
  * - `unsent`: no other member has it.
  * - `pending`: it is in flight.
- * - `provisional`: the online members have it.
+ * - `provisional`: the online members have it, or it travels by mail.
  * - `stranded`: it will get no sequence number, because this peer no longer syncs.
  * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
  */
@@ -131,6 +124,25 @@ export function newestMessagePlace(conversation: Conversation): Place {
   let place = rowCount(conversation);
   while (place > 1 && rowAt(conversation, place).kind === 'system') place -= 1;
   return place;
+}
+
+/** Bounds the search for the user's newest message, rows. */
+const OWN_SEARCH_MAX = 500;
+const newestOwn = new WeakMap<Conversation, MessageId | null>();
+
+/** The user's newest message, if it is among the loaded rows at the end. */
+export function newestOwnMessage(conversation: Conversation, self: PersonKey): MessageId | null {
+  const known = newestOwn.get(conversation);
+  if (known !== undefined) return known;
+  const end = rowCount(conversation);
+  let found: MessageId | null = null;
+  for (let place = end; found === null && place > Math.max(0, end - OWN_SEARCH_MAX); place -= 1) {
+    const row = rowAt(conversation, place);
+    if (row.kind === 'gap') break;
+    if (row.kind === 'message' && row.author === self) found = row.id;
+  }
+  newestOwn.set(conversation, found);
+  return found;
 }
 
 /** An inclusive range of row positions. */
@@ -241,7 +253,6 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
     above?.kind === 'message' &&
     row.author === above.author &&
     row.topic === above.topic &&
-    Math.abs((row.arrivedAt ?? 0) - (above.arrivedAt ?? 0)) <= GROUP_MS_MAX &&
     Math.abs(row.sentAt - above.sentAt) <= GROUP_MS_MAX
   );
 }
@@ -256,22 +267,10 @@ export function stateIn(
 ): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
   if (!canSendToGroup(status)) return 'stranded';
+  if (usesMailbox(status)) return 'provisional';
   if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
     return 'provisional';
   return unsent.has(id) ? 'unsent' : state;
-}
-
-/**
- * Names the members that a pending message needs: any returning member, the voters that complete the quorum, or the
- * leader. Empty if nobody specific can be named.
- */
-export function awaitedBy({ status }: ChatState, state: MessageState): string {
-  if (status === null) return '';
-  if (state === 'unsent') return awaitedAmong(peopleOf(status).away);
-  if (state === 'provisional') return awaitedVoters(status);
-  const { established, id, leader } = status;
-  const isOnItsWay = state === 'pending' && established && leader !== null && leader !== id;
-  return isOnItsWay ? nameOf(status, leader) : '';
 }
 
 /** A row as text: the message's text, or “Ann joined”. */

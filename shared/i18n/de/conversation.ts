@@ -97,43 +97,20 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} ist die Nummer dieser Nachricht, für alle dieselbe. ${missingNumbers}`,
     },
-    arrived: {
-      long: (readers: string) => (readers === '' ? 'Sie ist gesendet.' : `Gelesen von ${readers}.`),
-    },
-    read: { short: 'von allen gelesen', long: 'Alle haben es gelesen.' },
     doubtful: {
       short: (number: string) => `hier Nummer ${number}, in der Gruppe vielleicht nicht`,
       long: (number: number) =>
         `Nummer ${count(number)} auf diesem Computer. Der Verlauf hier weicht ab, und in der Gruppe steht dort vielleicht etwas anderes.`,
-    },
-    provisional: {
-      short: 'noch ohne Nummer',
-      long: (who: string) =>
-        `Alle, die da sind, können es lesen. Die Nummer kommt${who === '' ? ' später.' : `, sobald ${who} zurück ist.`}`,
-    },
-    pending: {
-      place: 'geht raus',
-      short: 'noch ohne Nummer',
-      long: (leader: string) =>
-        leader === '' ? 'Wartet auf ihre Nummer' : `Unterwegs zu ${leader}`,
     },
     stranded: {
       place: 'ohne Nummer',
       short: 'hat keine Nummer',
       long: 'Hier kommt nichts mehr an, und nichts geht mehr raus. Darum bekommt sie keine Nummer.',
     },
-    unsent: {
-      place: 'noch nicht raus',
-      short: 'noch nicht gesendet',
-      long: (who: string) =>
-        `Bisher nur auf diesem Computer. Sie geht raus, sobald ${who || 'jemand'} zurück ist.`,
-    },
   },
 
   signs: {
     title: 'Was bedeuten die Zeichen?',
-    arrived: 'Gesendet',
-    read: 'Von allen gelesen',
     number: `Eine Nachricht hat für alle dieselbe Nummer. ${missingNumbers}`,
     leads:
       'Dieser Computer vergibt die Nummern und darf sonst nicht mehr als andere. Geht er, übernimmt ein anderer.',
@@ -210,7 +187,10 @@ export const conversation = {
     writtenAt: <Part>(time: string, author: Part) =>
       sentence`${time}, laut dem Computer von ${author}`,
     number: 'Nummer',
-    noNumber: 'Bisher keine',
+    noNumber: (who: string) =>
+      `Bisher keine. Sie kommt, ${who === '' ? 'wenn genug von euch gleichzeitig online sind' : `sobald ${who} zurück ist`}.`,
+    delivery: 'Stand',
+    leftFor: 'Im Briefkasten für',
     numberIs: (number: number) => `#${number}, für alle und für immer. ${missingNumbers}`,
     final: 'Hier endgültig',
     finalSince: (time: string) => `Seit ${time}`,
@@ -321,16 +301,6 @@ export const conversation = {
     fetch: (size: number) => `Laden (${fileSize(size)})`,
     stop: 'Anhalten',
     coming: (here: number, size: number) => `${fileSize(here)} von ${fileSize(size)}`,
-    nobody: 'Von denen, die da sind, hat sie niemand.',
-    notYet: 'Noch nicht da',
-    needsConnection:
-      'Lädt, wenn der Computer eines Mitglieds an ist. Ist einer an, probier es im WLAN.',
-    fullSizeLater: (who: string) =>
-      who === ''
-        ? 'Wird später schärfer'
-        : `Wird schärfer, wenn du und ${who} gleichzeitig online seid`,
-    pictureLater: (who: string) => `Lädt, wenn du und ${who} gleichzeitig online seid`,
-    nobodyHint: 'Sie kommt, sobald jemand da ist, der sie hat.',
     free: 'Von diesem Computer entfernen',
     last: {
       title: 'Die letzte Kopie entfernen?',

@@ -3,26 +3,27 @@ import type { delivery as texts } from '../en/delivery.ts';
 
 export const delivery = {
   delivery: {
+    sending: 'Wird gesendet …',
+    uploading: (percent: number) => `Wird gesendet … ${percent} %`,
+    sent: 'Gesendet',
+    delivered: 'Zugestellt',
+    read: 'Gelesen',
+    readBy: (readers: number, all: number) => `Gelesen: ${readers} von ${all}`,
+    refused: 'Datei noch nicht gesendet. Neuer Versuch …',
     arrived: (when: string) => `angekommen: ${when}`,
-    fileOnlyHere: {
-      note: 'Datei noch nicht zugestellt',
-      short: 'noch niemand sonst hat die Datei',
-      long: 'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange du Lockstep hier geöffnet hast.',
-    },
+    fileOnlyHere:
+      'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange du Lockstep hier geöffnet hast.',
     originalOnlyHere:
       'Die anderen bekommen zuerst eine kleinere Kopie. Das Original bekommen sie nur, solange du Lockstep hier geöffnet hast.',
-    waitsFor: (who: string) => `Wartet auf ${who}.`,
-    upload: {
-      progress: (percent: number) => `Wird gesendet … ${percent} %`,
-      refused: 'Datei noch nicht gesendet. Neuer Versuch …',
-      keepOpen: 'Lass Lockstep offen, bis die Datei gesendet ist.',
-      oneServer: 'Datei liegt nur auf einem Server',
-      awaitedBy: 'Wer noch auf die Datei wartet',
-    },
+    keepOpen: 'Lass Lockstep offen, bis die Datei gesendet ist.',
+    oneServer: 'Die Datei liegt nur auf einem Server.',
+    awaitedBy: 'Wer noch auf die Datei wartet',
     download: {
-      'not-uploaded': 'Lädt, sobald jemand Lockstep öffnet, der die Datei hat.',
-      gone: 'Nicht mehr im Briefkasten. Lädt, sobald jemand Lockstep öffnet, der die Datei hat.',
+      later: 'Lädt, sobald jemand Lockstep öffnet, der die Datei hat.',
+      gone: 'Nicht mehr im Briefkasten.',
       unreachable: 'Kein Server antwortet. Neuer Versuch …',
+      needsConnection:
+        'Lädt, wenn der Computer eines Mitglieds an ist. Ist einer an, probier es im WLAN.',
     },
     tooLarge: {
       note: 'Zu groß für den Briefkasten.',

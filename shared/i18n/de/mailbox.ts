@@ -98,20 +98,6 @@ export const mailbox = {
       `Briefkasten: Test bei ${count(keeping)} von ${count(all)} ${plural(all, { one: 'Server', other: 'Servern' })} bestanden.`,
 
     alone: 'Was du schreibst, wartet im Briefkasten auf die anderen.',
-    delivery: {
-      people: (people: number) => `${count(people)} Leute`,
-      sent: 'Gesendet',
-      leftLong: (who: string) =>
-        `Sie wartet verschlüsselt im Briefkasten auf ${who}, meist einige Tage lang.`,
-      leftLabel: 'Im Briefkasten für',
-      withoutFile: 'Die ganze Datei kommt nur an, solange du online bist',
-      read: 'Gelesen',
-      delivered: 'Zugestellt',
-      deliveredLong: (who: string) => `Zugestellt, mindestens an ${who}.`,
-      posting: 'Auf dem Weg in den Briefkasten.',
-      noNumber: 'Ihre Nummer bekommt sie, wenn genug von euch gleichzeitig online sind.',
-      legend: 'Gesendet, wartet im Briefkasten',
-    },
     row: {
       on: (who: string) =>
         `${who} hat den Briefkasten eingeschaltet: Nachrichten warten verschlüsselt auf Servern`,

@@ -96,43 +96,21 @@ export const conversation = {
       long: (number: number) =>
         `${count(number)} is the number of this message, the same for everybody. ${missingNumbers}`,
     },
-    arrived: {
-      long: (readers: string) => (readers === '' ? 'It is sent.' : `Read by ${readers}.`),
-    },
-    read: { short: 'read by everybody', long: 'Everybody has read it.' },
     doubtful: {
       short: (number: string) => `number ${number} here, perhaps not in the group`,
       long: (number: number) =>
         `Number ${count(number)} on this computer: the history here differs, and the group may have something else there`,
-    },
-    provisional: {
-      short: 'no number yet',
-      long: (who: string) =>
-        `Everybody here can read it. ${who === '' ? 'It gets its number later.' : `It gets its number as soon as ${who} is back.`}`,
-    },
-    pending: {
-      place: 'sending',
-      short: 'no number yet',
-      long: (leader: string) => `On its way to ${leader || 'its number'}`,
     },
     stranded: {
       place: 'no number',
       short: 'has no number',
       long: 'Nothing comes or goes here any more, so it gets no number.',
     },
-    unsent: {
-      place: 'not sent yet',
-      short: 'not sent yet',
-      long: (who: string) =>
-        `Only on this computer so far. It is sent as soon as ${who || 'somebody'} is back.`,
-    },
   },
 
   /** Explains the status icons beside messages to a new member. */
   signs: {
     title: 'What do the signs mean?',
-    arrived: 'Sent',
-    read: 'Read by everybody',
     number: `A message has the same number for everybody. ${missingNumbers}`,
     leads:
       'That computer gives out the numbers, and has no other rights. If it goes, another one takes over.',
@@ -214,7 +192,11 @@ export const conversation = {
     writtenAt: <Part>(time: string, author: Part) =>
       sentence`${time}, as the computer of ${author} says`,
     number: 'Number',
-    noNumber: 'None so far',
+    /** `who` would complete the quorum; empty if no single member would. */
+    noNumber: (who: string) =>
+      `None so far. It gets its number ${who === '' ? 'when enough of you are online together' : `as soon as ${who} is back`}.`,
+    delivery: 'Status',
+    leftFor: 'Waits in the mailbox for',
     numberIs: (number: number) => `#${number}, for everybody and for good. ${missingNumbers}`,
     final: 'Final here',
     finalSince: (time: string) => `Since ${time}`,
@@ -330,14 +312,6 @@ export const conversation = {
     fetch: (size: number) => `Get it (${fileSize(size)})`,
     stop: 'Stop',
     coming: (here: number, size: number) => `${fileSize(here)} of ${fileSize(size)}`,
-    nobody: 'Nobody who is here has it.',
-    notYet: 'Not here yet',
-    needsConnection: 'Loads when a member’s computer is on. If one is, try Wi-Fi.',
-    /** On a picture that can't be fetched now. `who` has it, and may be off or just out of reach; empty if unknown. */
-    fullSizeLater: (who: string) =>
-      who === '' ? 'Gets sharper later' : `Gets sharper when you and ${who} are both online`,
-    pictureLater: (who: string) => `Loads when you and ${who} are both online`,
-    nobodyHint: 'It comes as soon as somebody who has it is here.',
     free: 'Remove from this computer',
     last: {
       title: 'Remove the last copy?',

@@ -101,20 +101,6 @@ export const mailbox = {
 
     /** Shown while the user is the only one online. */
     alone: 'What you write waits in the mailbox for the others.',
-    delivery: {
-      people: (people: number) => `${count(people)} people`,
-      sent: 'Sent',
-      leftLong: (who: string) =>
-        `It waits sealed in the mailbox for ${who}, usually for some days.`,
-      leftLabel: 'Waits in the mailbox for',
-      withoutFile: 'Others get the full file only while you are online',
-      read: 'Read',
-      delivered: 'Delivered',
-      deliveredLong: (who: string) => `Delivered, at least to ${who}.`,
-      posting: 'On its way to the mailbox.',
-      noNumber: 'It gets its number when enough of you are online together.',
-      legend: 'Sent, and waits in the mailbox',
-    },
     row: {
       on: (who: string) => `${who} switched the mailbox on: sealed messages wait on servers`,
       off: (who: string) => `${who} switched the mailbox off`,

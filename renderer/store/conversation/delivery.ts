@@ -1,0 +1,117 @@
+/** How far one of the user's messages has got, from connections, mail and read receipts alike. Pure. */
+import { partnerOf } from '../../../shared/direct.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { isOnServer } from '../../../shared/mailbox/status.ts';
+import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../../shared/model.ts';
+import type { ChatState } from '../chat-state.ts';
+import { canSendToGroup, isSelf } from '../selectors.ts';
+import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
+import type { MessageRow } from './rows.ts';
+
+/** Counts persons: a copy on the user's other device is no delivery. */
+export type Delivery =
+  /** No other person and no server has it. `percent` is the progress of its file's upload. */
+  | { readonly kind: 'sending'; readonly percent?: number }
+  /** It waits in the mailbox, and so does its file. */
+  | { readonly kind: 'sent' }
+  /** A device of another person has it, and one has its file. */
+  | { readonly kind: 'delivered' }
+  | { readonly kind: 'read'; readonly by: number; readonly of: number }
+  /** No file server has taken its file. The upload is retried. */
+  | { readonly kind: 'refused' };
+
+type Facts = Pick<ChatState, 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'>;
+
+const SENDING: Delivery = { kind: 'sending' };
+const SENT: Delivery = { kind: 'sent' };
+const DELIVERED: Delivery = { kind: 'delivered' };
+
+/** Null for another person's message, in a group of one, and where this peer can't know. */
+export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
+  const { files, status } = facts;
+  if (status === null || status.diverged || !isSelf(status, row.author)) return null;
+  const ofRecord = deliveryOfRecord(facts, status, row);
+  if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
+  const { file, reduced } = row.content;
+  const state = file === undefined ? undefined : files.get(file.digest);
+  if (state === undefined || !canSendToGroup(status)) return ofRecord;
+  const ofFile = deliveryOfFile(status, state, reduced !== undefined);
+  // A message has got as far as the slower of its record and its file.
+  if (ofFile.kind === 'delivered') return ofRecord;
+  return ofFile.kind === 'sent' && ofRecord.kind === 'sending' ? ofRecord : ofFile;
+}
+
+function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): Delivery | null {
+  const [by, of] = [readersOf(facts, row).length, recipientsOf(status).length];
+  if (by > 0) return { kind: 'read', by, of };
+  const isOther = (key: string): boolean => !isSelf(status, key);
+  const { lacking, leftFor, stored } = holdersOf(facts, row);
+  if (stored.some(isOther)) return DELIVERED;
+  if (!canSendToGroup(status)) return null;
+  if (isPassedOn(facts, status, row)) return DELIVERED;
+  if (leftFor.some(isOther)) return SENT;
+  if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
+  if (of === 0) return null;
+  const isLacked = row.seq === null || lacking.some(isOther);
+  if (!usesMailbox(status)) return isLacked ? SENDING : null;
+  return deliveryByMail(facts, status, row, isLacked);
+}
+
+/** A leader sends what it has ordered to all connected peers at once. Without a quorum, they don't acknowledge it. */
+function isPassedOn({ unsent }: Facts, status: PeerStatus, { id, state }: MessageRow): boolean {
+  if (state === 'pending' || unsent.has(id)) return false;
+  if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
+  // It has left `unsent`, so a peer was connected, which can only have been another person's.
+  const devices = status.members.filter((one) => isCurrentMember(one) && isSelf(status, one.key));
+  return state === 'provisional' && !usesMailbox(status) && devices.length === 1;
+}
+
+/** For a message that no receipt covers, and that two relays are not known to serve. */
+function deliveryByMail(
+  { deliveries }: Facts,
+  status: PeerStatus,
+  { content, id }: MessageRow,
+  isLacked: boolean,
+): Delivery | null {
+  const [oldest] = deliveries;
+  // The peer reports recent messages only. An author's messages arrive in order, and their ids sort by time.
+  if (oldest !== undefined && id < oldest.message)
+    return oldest.deliveredTo.some((key) => !isSelf(status, key)) ? DELIVERED : null;
+  const isPosted = status.mailbox?.unposted === 0;
+  if (deliveries.some(({ message }) => message === id)) {
+    // With a single relay, a posted message never counts as left.
+    return isPosted && status.mailbox?.relays.length === 1 && canLeaveMail(status) ? SENT : SENDING;
+  }
+  // Only the device that has written a message follows its mail.
+  if ('device' in content && content.device !== undefined && content.device !== status.key)
+    return null;
+  return isLacked || !isPosted ? SENDING : null;
+}
+
+function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
+  const { isUndelivered, mail } = file;
+  if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
+  if (isOnServer(mail)) return SENT;
+  if (!isUndelivered) return DELIVERED;
+  if (mail?.kind === 'uploading')
+    return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };
+  if (mail?.kind === 'refused') return { kind: 'refused' };
+  // Without file servers, a reduced picture stands in for the file.
+  return isReduced ? DELIVERED : SENDING;
+}
+
+export function describeDelivery(delivery: Delivery): string {
+  switch (delivery.kind) {
+    case 'sending':
+      return delivery.percent === undefined
+        ? t.delivery.sending
+        : t.delivery.uploading(delivery.percent);
+    case 'read':
+      return delivery.of === 1 ? t.delivery.read : t.delivery.readBy(delivery.by, delivery.of);
+    case 'sent':
+    case 'delivered':
+    case 'refused':
+      return t.delivery[delivery.kind];
+  }
+}
