@@ -454,16 +454,13 @@ describe('the conversation', () => {
     expect(asked(fake, 'sendMessage')).toMatchObject([{ text: 'still' }]);
     const row = (await screen.findByText('still')).closest('article');
     const label = () => row?.getAttribute('aria-label');
-    expect(label()).toMatch(/, not sent yet$/);
-    expect(row?.querySelector('[title]')?.getAttribute('title')).toMatch(
-      /as soon as Ben Okafor or Chiara is back/,
-    );
+    expect(label()).toMatch(/, Sending…$/);
     const voters = [1, 2, 3, 4, 5];
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
-    expect(label()).toMatch(/, no number yet$/);
+    expect(label()).toMatch(/, Delivered$/);
     // Once delivered, a message stays delivered when the others go offline.
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [] })));
-    expect(label()).toMatch(/, no number yet$/);
+    expect(label()).toMatch(/, Delivered$/);
   });
 
   test('a text stays visible until it is accepted, and returns to the input if refused', async () => {

@@ -473,7 +473,9 @@ export interface FileState {
   readonly isHeard: boolean;
   /** Other members, online or offline, known to have the complete file. */
   readonly holders: readonly PeerKey[];
-  /** The local user sent the file, no other member has received all of it yet, and it is not on two file servers. */
+  /** The browsers known to have had the complete file. They are no `holders`, since their storage can vanish. */
+  readonly browsers?: readonly PeerKey[];
+  /** The local user sent the file, no other person has received all of it yet, and no upload has left it on a file server. */
   readonly isUndelivered: boolean;
   /** How often the file was found corrupt and repaired since the group was opened. */
   readonly repairs: number;

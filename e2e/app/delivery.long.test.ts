@@ -16,7 +16,7 @@ test('the sender sees that no peer has her file, and the receiver sees which mem
   truncateSync(path, SIZE);
   await ada.page.locator('input[type=file]').setInputFiles(path);
   await ada.say('All of last summer');
-  await ada.conversation.getByText(t.delivery.fileOnlyHere.note).waitFor();
+  await ada.conversation.getByText(t.delivery.sending).waitFor();
   // The note also shows while the message is pending, and then the prompt is about the message.
   await expect.poll(() => ada.messages('final')).toEqual(['All of last summer']);
   await ada.saveScreenshots('file-only-here');
@@ -26,12 +26,12 @@ test('the sender sees that no peer has her file, and the receiver sees which mem
   await get.waitFor();
   await ada.closeWindow();
   await get.click();
-  await ben.conversation.getByText(t.delivery.waitsFor('Ada')).waitFor();
+  await ben.conversation.getByText(t.delivery.download.later).waitFor();
   await ben.saveScreenshots('file-waits-for-sender');
 
   const back = await launcher.open({ data: ada.data });
   await ben.conversation.getByRole('button', { name: t.files.save }).waitFor();
   await back.conversation.getByRole('button', { name: t.files.save }).waitFor();
-  await back.conversation.getByText(t.delivery.fileOnlyHere.note).waitFor({ state: 'detached' });
+  await back.conversation.getByText(t.delivery.sending).waitFor({ state: 'detached' });
   expect([back.complaints, ben.complaints]).toEqual([[], []]);
 });

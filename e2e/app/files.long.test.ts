@@ -44,7 +44,7 @@ test('other files appear as a named row, and download once a peer with a copy is
   await ben.saveScreenshots('files');
   await ada.kill();
   await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).click();
-  await film.getByText(t.delivery.waitsFor('Ada')).waitFor();
+  await film.getByText(t.delivery.download.later).waitFor();
   await ben.saveScreenshots('nobody-has-it');
   ada = await launcher.open({ data: ada.data });
   await ada.untilOpen();

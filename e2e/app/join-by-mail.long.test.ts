@@ -16,14 +16,14 @@ test('a newcomer joins by mail, reads the conversation and answers', async () =>
   const ada = await world.open('Ada');
   await ada.conversation.getByText(t.rows.invited(['Ben'], 'Ada')).waitFor();
   await ada.say('The lake is frozen.');
-  await ada.conversation.getByText(t.mailbox.delivery.sent, { exact: true }).waitFor();
+  await ada.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
   await ada.saveScreenshots('mailbox-left');
   await closeUnasked(ada);
 
   const ben = await world.open('Ben');
   await ben.conversation.getByText('The lake is frozen.').waitFor();
   await ben.say('I bring skates.');
-  await ben.conversation.getByText(t.mailbox.delivery.sent, { exact: true }).waitFor();
+  await ben.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
   await ben.saveScreenshots('mailbox-newcomer');
   await closeUnasked(ben);
 });

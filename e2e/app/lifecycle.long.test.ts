@@ -59,7 +59,7 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await expect.poll(() => first.leader()).toBe(1);
   await first.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
   await first.say('Gone again?');
-  await first.conversation.getByText(t.states.unsent.place).waitFor();
+  await first.conversation.getByText(t.delivery.sending).waitFor();
   // A system shutdown shows no prompt.
   expect(await first.terminate()).toBe(0);
 });

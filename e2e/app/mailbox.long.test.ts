@@ -10,7 +10,7 @@ import { closeUnasked, foundWithMailbox, openMailWorld, requestByMail } from './
 
 const shows = (app: AppDriver, text: string) => app.conversation.getByText(text).first().waitFor();
 const untilSent = (app: AppDriver) =>
-  app.conversation.getByText(t.mailbox.delivery.sent, { exact: true }).waitFor();
+  app.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
 
 test('three people who are never online together hold a conversation', async () => {
   const world = await openMailWorld(launcher);
@@ -40,7 +40,7 @@ test('three people who are never online together hold a conversation', async () 
 
   ada = await world.open('Ada');
   await shows(ada, 'I do, with skates.');
-  await ada.conversation.getByRole('article', { name: t.states.read.short }).waitFor();
+  await ada.conversation.getByRole('article', { name: t.delivery.readBy(2, 2) }).waitFor();
 
   // Without a relay, closing asks first.
   for (const relay of world.relays) relay.disappear();

@@ -65,7 +65,7 @@ test('a photo is readable on both sides by mail alone', async () => {
   await expect.poll(() => widthOf(shown)).toBeGreaterThan(0);
   expect(await widthOf(shown)).toBeGreaterThanOrEqual(800);
   const own = conversation.getByRole('article').filter({ hasText: 'The bus' });
-  await own.locator('[data-tick="arrived"]').waitFor();
+  await own.locator('[data-tick="delivered"]').waitFor();
   await phone.app.saveScreenshots('phone-photo-by-mail');
   await phone.tap(conversation.getByRole('button', { name: /Mine\.jpg/ }));
   const viewer = page.getByRole('dialog');
@@ -74,7 +74,7 @@ test('a photo is readable on both sides by mail alone', async () => {
     .toBe(await widthOf(shown));
   // The note appears after a second.
   await viewer
-    .getByText(t.files.fullSizeLater('Ada'))
+    .getByText(t.delivery.download.needsConnection)
     .evaluate((note) => note.getAnimations().forEach((one) => one.finish()));
   await phone.app.saveScreenshots('phone-photo-viewer');
   expect(await axeViolations(phone.app)).toEqual([]);

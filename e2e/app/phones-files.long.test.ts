@@ -133,7 +133,7 @@ function hashesAt(phone, messages) {
 async function leaveFiles(phone, throttle) {
   const ticked = () =>
     phone.evaluate(() =>
-      [...document.querySelectorAll('article:has([data-tick=left])')].map(
+      [...document.querySelectorAll('article:has([data-tick=sent])')].map(
         (one) => one.dataset.message,
       ),
     );
@@ -149,7 +149,7 @@ async function leaveFiles(phone, throttle) {
   await attach(phone, 'form.pdf', pdf);
   throttle(SLOW_BYTES_PER_SECOND);
   await phone.click(t.composer.send);
-  await expect.poll(async () => (await textsOf(phone, '.row-mail'))[0]).toMatch(/\d%/);
+  await expect.poll(async () => (await textsOf(phone, '.row-delivery'))[0]).toMatch(/\d%/);
   await phone.saveScreenshot('1-sending');
   throttle(undefined);
   await expect.poll(ticked).toHaveLength(3);

@@ -91,7 +91,7 @@ test('a member can write while alone, and the messages are sent when a peer conn
   const row = app.page.locator('article[data-state=unsent]');
   await expect
     .poll(() => row.getAttribute('aria-label'))
-    .toMatch(like(`Ada, ${ANY}, ${t.states.unsent.short}`));
+    .toMatch(like(`Ada, ${ANY}, ${t.delivery.sending}`));
   const composer = app.page.getByRole('form', { name: t.composer.title });
   await expect.poll(() => composer.innerText()).toMatch(like(alone.detail(ANY)));
   await app.saveScreenshots('not-sent');
@@ -210,8 +210,8 @@ test('a joining member can write at once, and the window explains why others hav
   const both = ['Hello, I am new here.', 'Welcome!'];
   await expect.poll(() => app.messages('provisional')).toEqual(both);
   await expect.poll(() => app.statusLine()).toBe(`${few.headline(['peer_2'])} ${few.detail}`);
-  const row = app.page.getByRole('article', { name: t.states.provisional.short });
-  expect(await row.count()).toBe(2);
+  const row = app.page.locator('article[data-state=provisional]');
+  expect(await row.locator('.row-number').allInnerTexts()).toEqual(['', '']);
   await app.saveScreenshots('too-few');
   const back = await cluster.startPeer(3);
   await expect.poll(() => app.messages('final')).toEqual(both);

@@ -141,7 +141,7 @@ describe.runIf(internet !== null)('across routers', () => {
 
   test('falls back to the mailbox, and says that files need a connection', async () => {
     const { isConnected, phone } = await talk();
-    await phone.app.conversation.getByText(t.files.needsConnection).waitFor();
+    await phone.app.conversation.getByText(t.delivery.download.needsConnection).waitFor();
     await phone.app.saveScreenshots('browser-needs-connection');
     expect(isConnected()).toBe(false);
   });

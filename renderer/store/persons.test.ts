@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { mentionsIn } from '../../shared/names.ts';
 import { keyOf, member, peer, snapshot, status } from '../testing/samples.ts';
-import { holdersOf, isReadByAll, ownerNamesOf, readersOf } from './conversation/holders.ts';
+import { holdersOf, ownerNamesOf, readersOf } from './conversation/holders.ts';
 import { authorName, avatarColourOf, describeTyping, deviceName, peopleOf } from './selectors.ts';
 
 const [ann, ben, annsPhone, bensPhone] = [1, 2, 4, 5].map(keyOf);
@@ -63,15 +63,13 @@ test('typing and reading count once for a person, and not for the user’s other
     presence: { ...presence, writing: [ann, ben, bensPhone], readTo: { [ann]: 9, [bensPhone]: 7 } },
   };
   expect(describeTyping(state)).toBe(t.composer.writing(['Ben']));
-  expect([isReadByAll(state, 7), isReadByAll(state, 8)]).toEqual([true, false]);
-  expect(readersOf(state, { author: ann, seq: 7 })).toEqual(['Ben']);
+  expect(readersOf(state, { author: ann, seq: 7 })).toEqual([ben]);
 });
 
 test('copies and votes are those of devices', () => {
-  expect(holdersOf({ presence, status: now }, { author: ann, seq: 7 }).stored).toEqual([
-    bensPhone,
-    annsPhone,
-  ]);
+  expect(
+    holdersOf({ deliveries: [], presence, status: now }, { author: ann, seq: 7 }).stored,
+  ).toEqual([bensPhone, annsPhone]);
   expect(ownerNamesOf(now, [ben, annsPhone, bensPhone])).toEqual([
     t.people.withDevices('Ben', 2),
     t.words.you,

@@ -2,9 +2,14 @@
  * A letter is the content of an envelope: the sender's receipt, committed entries with checkpoints, and pending records.
  * The sender's identity key signs these bytes. A later version may append fields.
  *
- *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs
+ *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads
  */
 import { type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
+import {
+  type PendingReads,
+  readPendingReads,
+  writePendingReads,
+} from '../protocol/pending-reads.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../protocol/types.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
@@ -94,9 +99,11 @@ export interface Letter {
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
   readonly fork: Uint8Array;
   readonly welcome: Welcome | null;
-  /** Letters of older apps have neither `push` nor `blobs`. `blobs` is written only after `push`. */
+  /** Letters of older apps end here. Each of the following sections is written only after the one before it. */
   readonly push?: PushSection;
   readonly blobs?: BlobSection;
+  /** Completes `receipt.readTo`. Absent if the user's read marks are private. */
+  readonly pendingReads?: PendingReads;
 }
 
 export function recipientOf(key: PeerKey): number {
@@ -136,9 +143,16 @@ export function encodeLetter(letter: Letter): Uint8Array {
     w.u8(Number(hasHistory));
     writeMemberRows(w, members);
   });
-  if (letter.push !== undefined) writePushSection(w, letter.push);
-  if (letter.push !== undefined && letter.blobs !== undefined) writeBlobSection(w, letter.blobs);
+  writeSections(w, letter);
   return w.take();
+}
+
+function writeSections(w: ByteWriter, { blobs, pendingReads, push }: Letter): void {
+  if (push === undefined) return;
+  writePushSection(w, push);
+  if (blobs === undefined) return;
+  writeBlobSection(w, blobs);
+  if (pendingReads !== undefined) writePendingReads(w, pendingReads);
 }
 
 /** Null if malformed. The result's byte fields are views into `bytes`. */
@@ -159,6 +173,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
       : null,
     ...(r.remaining > 0 && { push: readPushSection(r) }),
     ...(r.remaining > 0 && { blobs: readBlobSection(r) }),
+    ...(r.remaining > 0 && { pendingReads: readPendingReads(r) }),
   };
   return r.error === null && letter.sentAt <= TIME_MAX ? letter : null;
 }

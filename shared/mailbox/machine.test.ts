@@ -179,6 +179,17 @@ test('the read mark is posted again until it covers the mail', () => {
   expect(owed(6)).toBe('none');
 });
 
+test('the read mark is posted for mail that has got its number here', () => {
+  const { hear, machine, plan, post, state } = adaWith({ commit: 5 });
+  hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, seen: 5 } });
+  machine.group = { ...machine.group, commit: 6 };
+  machine.heartbeat(ben.member.key, 6, { wall: START });
+  machine.heartbeat(cleo.member.key, 6, { wall: START });
+  post(['a', 'b'], 5);
+  const owed = (readTo) => plan({ readTo }) && state.receipt;
+  expect([owed(5), owed(6)]).toEqual(['none', 'due']);
+});
+
 test('a post that fails delays only its own task', () => {
   const { machine, plan, post, write } = adaWith();
   machine.owe('due');

@@ -2,7 +2,7 @@
  * The mailbox of one device as a state machine without I/O: what to ask the relays for, what to post, and what to claim. Its
  * host reports what the relays serve and what the letters say, and carries out the decisions. The simulator is such a host too.
  */
-import type { PeerKey, Seq } from '../model.ts';
+import type { MessageId, PeerKey, Seq } from '../model.ts';
 import {
   type PushSection,
   shortIdOf,
@@ -88,6 +88,8 @@ export class MailMachine {
   readonly #deposits: Deposits;
   /** The commit index after the newest mail, and the read mark in the newest receipt. The writers wait to see them meet. */
   readonly #reading = { mailedTo: 0, toldTo: 0 };
+  /** The last record that came by mail without a number. `mailedTo` follows the commit index until it has one. */
+  #unnumbered: MessageId | null = null;
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: MailState) {
@@ -183,6 +185,7 @@ export class MailMachine {
       this.owe('due');
       this.pacing.heardText(now.monotonic);
       this.#reading.mailedTo = this.group.commit;
+      this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
     }
     return true;
   }
@@ -256,6 +259,8 @@ export class MailMachine {
     this.#prune(situation);
     const hasRead = relays.some((one) => one.state === 'read');
     if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.owe('refill');
+    if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
+    if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
     const { mailedTo, toldTo } = this.#reading;
     if (toldTo < Math.min(mailedTo, situation.readTo)) this.owe('due');
     if (group.absent.length === 0) state.receipt = 'none';

@@ -5,6 +5,7 @@
  */
 import { assertNever } from '../assert.ts';
 import type { Seq } from '../model.ts';
+import { type PendingReads, readPendingReads, writePendingReads } from './pending-reads.ts';
 import { ByteReader } from './wire/byte-reader.ts';
 import { ByteWriter } from './wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
@@ -14,7 +15,7 @@ export type Presence =
   /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'typing'; readonly isTyping: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
-  | { readonly kind: 'has-read'; readonly seq: Seq }
+  | { readonly kind: 'has-read'; readonly seq: Seq; readonly pending?: PendingReads }
   /** Dial-back request: asks the recipient to dial the sender's listening address and report the result. */
   | { readonly kind: 'dial-back' }
   | { readonly kind: 'dial-back-result'; readonly isReached: boolean }
@@ -52,6 +53,7 @@ export function encodePresence(presence: Presence, headroom = 0): Uint8Array {
     case 'has-read':
       shared.u8(HAS_READ);
       shared.u53(presence.seq);
+      if (presence.pending !== undefined) writePendingReads(shared, presence.pending);
       break;
     case 'trace-subscribe':
       shared.u8(TRACE_SUBSCRIBE);
@@ -91,7 +93,11 @@ function readPresence(reader: ByteReader): Presence | null {
     case TYPING:
       return { kind: 'typing', isTyping: reader.flag() };
     case HAS_READ:
-      return { kind: 'has-read', seq: reader.u53() };
+      return {
+        kind: 'has-read',
+        seq: reader.u53(),
+        ...(reader.remaining > 0 && { pending: readPendingReads(reader) }),
+      };
     case TRACE_SUBSCRIBE:
       return { kind: 'trace-subscribe', isSubscribed: reader.flag() };
     case TRACE_EVENTS: {

@@ -85,6 +85,11 @@ const presences = (
   [
     { kind: 'typing', isTyping: true },
     { kind: 'has-read', seq: 7 },
+    {
+      kind: 'has-read',
+      seq: 7,
+      pending: [{ author: 1, last: '01900000-0000-7000-8000-000000000001' }],
+    },
     { kind: 'clock', at: 1.7e12 },
     { kind: 'trace-subscribe', isSubscribed: true },
     { kind: 'trace-events', at: 8, eventsJson: '[{"kind":"nothing"}]' },

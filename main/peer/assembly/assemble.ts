@@ -191,6 +191,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isOver: () => lifecycle.isOver,
     isSigned: group.isSigned,
     isLearner: (key) => members.isLearner(key),
+    isOwnDevice: (key) => group.isSelf(key),
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => {
       status.invalidate();

@@ -55,7 +55,9 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       core.input({ kind: 'link-up', peer });
       clocks.sendTime(peer.id);
       const seq = deps.presence?.readTo() ?? 0;
-      if (seq > 0) network.sendPresence({ kind: 'has-read', seq }, peer.id);
+      const pending = deps.presence?.pendingReads?.();
+      if (seq > 0 || pending !== undefined)
+        network.sendPresence({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
     },
     disconnected: (peer, refused) => {
       const key = members.onDisconnected(peer);

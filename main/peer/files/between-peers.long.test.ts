@@ -20,6 +20,8 @@ vi.mock('node:fs/promises', { spy: true });
 
 /** The id of the peer that is a learner. */
 const LEARNER = 99;
+/** A second device of peer 1's user. */
+const OWN_DEVICE = 77;
 const patient = { timeout: 20_000 };
 let root = '';
 let log: Message[] = [];
@@ -59,6 +61,7 @@ function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSh
   return new FileSharing({
     ...{ isTrusted: () => true, connections: () => links, isOver: () => life.isOver },
     isLearner: (key: string) => key === keyOf(LEARNER),
+    isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     ...{ self: keyOf(id), isSigned: () => ++signaturesChecked > 0 },
     ...{ options: { data, room, log: { warn: () => undefined } }, emit: () => undefined },
   } as never);
@@ -314,6 +317,16 @@ describe('holders of a file', () => {
     await arrived(ada, id);
     expect(ada.stateOf(id)?.holders).toEqual([]);
     expect(await ada.free(id, false)).toBe(false);
+  });
+
+  test('a file is delivered once another person’s browser has it, and not by the user’s other device', async () => {
+    const [ada] = [await start(1), await start(OWN_DEVICE)];
+    const { id } = await send(1, 1_000);
+    await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toHaveLength(1), patient);
+    expect(ada.undelivered).toBe(1);
+    await start(LEARNER);
+    await vi.waitFor(() => expect(ada.stateOf(id)?.browsers).toEqual([keyOf(LEARNER)]), patient);
+    expect(ada.undelivered).toBe(0);
   });
 
   test('a member who removes the file is no longer a holder', async () => {

@@ -7,7 +7,7 @@ import { runtime } from '#platform/runtime';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { COPIES } from '../../../shared/mailbox/state.ts';
+import { isOnServer } from '../../../shared/mailbox/status.ts';
 import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -59,6 +59,8 @@ export interface FileSharingDeps {
   readonly isSigned: IsSigned;
   /** A learner may serve a file, but never counts as a copy: its storage can vanish. By default no peer is one. */
   readonly isLearner?: (key: PeerKey) => boolean;
+  /** A copy on another device of the user is no delivery. By default the user has none. */
+  readonly isOwnDevice?: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
   /** The picture of the group or of a member may have arrived or vanished. */
@@ -197,9 +199,11 @@ export class FileSharing implements QuotaTenant {
       known: (digest) => this.#index.files.get(digest),
       heard: (digest, key, hasAll) => {
         if (hasAll) this.#mailer?.onHolder(digest, key);
-        if (!this.#index.files.has(digest) || this.#isLearner(key)) return;
-        if (holders.note(digest, key, hasAll, this.#isOwn(digest)))
-          this.#changes.add(digest, 'holders');
+        if (!this.#index.files.has(digest)) return;
+        const isNews = holders.note(digest, key, hasAll, this.#isOwn(digest));
+        const isOther = this.#deps.isOwnDevice?.(key) !== true;
+        const isFirst = hasAll && isOther && holders.markDelivered(digest);
+        if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
       served: (digest) => receipts.expect(digest),
       stored: (digest, failure) => void this.#noteStored(digest, failure),
@@ -420,7 +424,7 @@ export class FileSharing implements QuotaTenant {
       (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;
     const holders = components?.holders.of(digest, known?.authors ?? []) ?? [];
     const mail = this.#mailer?.mailOf(digest) ?? null;
-    const isOnServers = mail?.kind === 'stored' && mail.copies >= COPIES;
+    const browsers = holders.filter((key) => key !== this.#deps.self && this.#isLearner(key));
     return {
       digest,
       size: holding?.size ?? known?.size ?? 0,
@@ -430,8 +434,9 @@ export class FileSharing implements QuotaTenant {
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
       isHeard: this.#isOwn(digest) || this.#isPlayed(digest),
       holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
-      isUndelivered: components?.holders.undelivered.has(digest) === true && !isOnServers,
+      isUndelivered: components?.holders.undelivered.has(digest) === true && !isOnServer(mail),
       repairs: known?.repairs ?? 0,
+      ...(browsers.length > 0 && { browsers }),
       ...(mail !== null && { mail }),
     };
   }

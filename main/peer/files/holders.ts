@@ -1,6 +1,6 @@
 /**
  * Tracks which members are known to have a complete copy of each file. For this user's own files that is persisted:
- * `DIGEST.at-KEY` names a holder, and `DIGEST.undelivered` marks a file that no other member has received yet.
+ * `DIGEST.at-KEY` names a holder, and `DIGEST.undelivered` marks a file that no other person has received yet.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import type { MarkerFiles } from './marker-files.ts';
@@ -24,7 +24,7 @@ export class HolderRegistry {
     }
   }
 
-  /** This user's files that no other member has received yet. */
+  /** This user's files that no other person has received yet. */
   get undelivered(): ReadonlySet<string> {
     return this.#undelivered;
   }
@@ -42,8 +42,11 @@ export class HolderRegistry {
     this.#files.change([], digest + UNDELIVERED);
   }
 
-  markDelivered(digest: string): void {
-    if (this.#undelivered.delete(digest)) this.#files.change([digest + UNDELIVERED], null);
+  /** Another person has the file. Returns whether that is news. */
+  markDelivered(digest: string): boolean {
+    const isFirst = this.#undelivered.delete(digest);
+    if (isFirst) this.#files.change([digest + UNDELIVERED], null);
+    return isFirst;
   }
 
   /**
@@ -53,11 +56,9 @@ export class HolderRegistry {
     const heard = this.#heardOf(digest);
     const before = heard.get(key);
     heard.set(key, hasAll);
+    if (before === hasAll) return false;
     const name = digest + AT + key;
-    const isFirst = hasAll && this.#undelivered.delete(digest);
-    if (before === hasAll && !isFirst) return false;
-    if (hasAll && isOwn) this.#files.change(isFirst ? [digest + UNDELIVERED] : [], name);
-    else if (isFirst) this.#files.change([digest + UNDELIVERED], null);
+    if (hasAll && isOwn) this.#files.change([], name);
     else if (before === true) this.#files.change([name], null);
     return true;
   }

@@ -15,7 +15,13 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { GroupHandlers, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
-import { isLive, type PeerKey, type PeerStatus, requiresRejoin } from '../../../shared/model.ts';
+import {
+  isLive,
+  type PeerKey,
+  type PeerStatus,
+  requiresRejoin,
+  type PersonKey,
+} from '../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
@@ -81,6 +87,8 @@ export class GroupSession implements GroupHandlers {
   readonly mailbox: GroupMailbox;
   readonly #options: GroupSessionOptions;
   readonly #events: EventTranslator;
+  /** The user's person; null until the peer is ready. */
+  #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
@@ -115,6 +123,8 @@ export class GroupSession implements GroupHandlers {
     this.presences = new PresenceTracker({
       settings: () => options.store.settings(),
       readTo: () => this.#stored()?.readTo ?? 0,
+      readPending: () => this.#stored()?.readPending ?? {},
+      self: () => this.#self,
       show: (presence) => this.#peerIfOpen()?.sendPresence(presence),
       changed: () => this.#emitPresence(),
       known: this.#stored()?.people ?? {},
@@ -360,6 +370,7 @@ export class GroupSession implements GroupHandlers {
     const { notifier, changed, store, log, openPeerHandle, refused, site, emit } = this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
+      pendingReads: () => this.presences.pendingReads,
       readHere: () => this.#stored()?.readTo ?? 0,
       seen: (who: PeerKey, frame: Presence) => {
         if (frame.kind === 'has-read') this.readMarkSync.onReceipt(who, frame.seq);
@@ -372,7 +383,8 @@ export class GroupSession implements GroupHandlers {
       onStarted: (peer) => this.traceSharing.attach(peer),
       onForked: (after) => this.readState.rewindTo(after),
       onReady: (attempt, peer, { group, key, person }, onFailed) => {
-        const known = { group: bytesOfHex(group), self: person ?? key, onFailed };
+        this.#self = person ?? key;
+        const known = { group: bytesOfHex(group), self: this.#self, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
         const commands = new UserCommands({
           peer,

@@ -15,6 +15,8 @@ test('continuous typing and reading are throttled, and the last frame has the fi
   const presences = new PresenceTracker({
     settings: () => DEFAULT_SETTINGS,
     readTo: () => readTo,
+    readPending: () => ({}),
+    self: () => null,
     show: (presence) => shown.push(presence),
     changed: () => undefined,
     known: {},
@@ -41,6 +43,8 @@ test('a typing indicator expires if its stop frame is lost', () => {
   const presences = new PresenceTracker({
     settings: () => DEFAULT_SETTINGS,
     readTo: () => 0,
+    readPending: () => ({}),
+    self: () => null,
     show: () => undefined,
     changed: () => undefined,
     known: {},
@@ -58,6 +62,8 @@ test('the last-seen state of offline members is persisted', () => {
     new PresenceTracker({
       settings: () => DEFAULT_SETTINGS,
       readTo: () => 0,
+      readPending: () => ({}),
+      self: () => null,
       show: () => undefined,
       changed: () => undefined,
       known: remembered,
@@ -84,6 +90,8 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
     new PresenceTracker({
       settings: () => DEFAULT_SETTINGS,
       readTo: () => 0,
+      readPending: () => ({}),
+      self: () => null,
       show: () => undefined,
       changed: () => undefined,
       known: remembered,

@@ -9,8 +9,14 @@ import {
   type MessageId,
   type PeerKey,
   type PeerView,
+  type PersonKey,
   type Seq,
 } from '../../../shared/model.ts';
+import {
+  lastReadOf,
+  type PendingReads,
+  pendingReadsOf,
+} from '../../../shared/protocol/pending-reads.ts';
 import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
@@ -37,6 +43,10 @@ export interface PresenceTrackerOptions {
   readonly settings: () => Settings;
   /** The user's read position. */
   readonly readTo: () => Seq;
+  /** See `GroupSettings.readPending`. */
+  readonly readPending: () => Readonly<Record<PersonKey, MessageId>>;
+  /** The user; null until the peer has started. */
+  readonly self: () => PersonKey | null;
   /** Sends a presence frame to the connected peers. */
   readonly show: (presence: Presence) => void;
   /** {@link PresenceTracker.view} has changed. */
@@ -54,7 +64,8 @@ export class PresenceTracker {
   #here: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #online: readonly PeerKey[] = [];
-  #sentReadTo: Seq = 0;
+  /** The last read receipt that was sent, as JSON. */
+  #sentReceipt = JSON.stringify({ kind: 'has-read', seq: 0 });
   #receiptSentAt = -Infinity;
   #timer: Timer | null = null;
   /** When the typing indicator was last sent; null while the user is not typing. */
@@ -76,6 +87,7 @@ export class PresenceTracker {
     return {
       writing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
+      readOwnTo: showReading ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
       lastSeen: this.#ofEach(({ aliveAt, at, holds, storedTo }) => ({
         aliveAt,
         at,
@@ -94,10 +106,20 @@ export class PresenceTracker {
     return this.#options.settings().showReading ? this.#options.readTo() : 0;
   }
 
+  /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
+  get pendingReads(): PendingReads | undefined {
+    const { readPending, self, settings } = this.#options;
+    const user = self();
+    const others = Object.entries(readPending()).filter(([author]) => author !== user);
+    const isShared = settings().showReading && others.length > 0;
+    return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
+  }
+
   /** Handles a member's presence frame. */
   receive(who: PeerKey, presence: Presence): void {
     if (presence.kind === 'has-read') {
       this.#note(who, { readTo: presence.seq });
+      this.#notePendingReads(who, presence.pending ?? []);
       this.#options.remember(Object.fromEntries(this.#people));
       this.#options.changed();
       return;
@@ -164,6 +186,12 @@ export class PresenceTracker {
     this.#options.changed();
   }
 
+  /** The mark never falls: a message that is final for its reader may still be pending here. */
+  #notePendingReads(who: PeerKey, reads: PendingReads): void {
+    const last = lastReadOf(reads, this.#options.self() ?? '') ?? '';
+    if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#note(who, { readOwnTo: last });
+  }
+
   #note(who: PeerKey, held: Partial<LastKnownMember>): void {
     this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
   }
@@ -194,10 +222,11 @@ export class PresenceTracker {
   #sendReadReceipt(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    const seq = this.readTo;
-    if (seq === this.#sentReadTo) return;
-    this.#sentReadTo = seq;
+    const pending = this.pendingReads;
+    const receipt = { kind: 'has-read', seq: this.readTo, ...(pending && { pending }) } as const;
+    if (JSON.stringify(receipt) === this.#sentReceipt) return;
+    this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#options.show({ kind: 'has-read', seq });
+    this.#options.show(receipt);
   }
 }

@@ -10,7 +10,7 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
-import type { Seq } from '../../../shared/model.ts';
+import type { MessageId, Seq } from '../../../shared/model.ts';
 
 type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
 type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
@@ -25,6 +25,8 @@ export type StoredJoin = Stored<typeof joinSchema>;
 export interface LastKnownMember extends LastSeen {
   /** The person's read receipt; 0 if they send none. */
   readonly readTo: Seq;
+  /** See `PresenceView.readOwnTo`. */
+  readonly readOwnTo?: MessageId | undefined;
 }
 
 /** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
@@ -88,6 +90,7 @@ export const groupSchema = v.object({
       at: number,
       storedTo: number,
       readTo: number,
+      readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),
       holds: v.optional(v.array(v.string())),
     }),

@@ -12,6 +12,7 @@ import {
 import { headsOf } from '../../../shared/mailbox/plan.ts';
 import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { type PendingReads, pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
@@ -46,6 +47,7 @@ export interface LetterComposerDeps {
   readonly network: Pick<PeerNetwork, 'member'>;
   /** The user's read mark; 0 if it is private. */
   readonly readTo: () => Seq;
+  readonly pendingReads?: () => PendingReads | undefined;
   readonly roster: MailRoster;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds' | 'readEntries'>;
@@ -85,6 +87,7 @@ export class LetterComposer {
       readTo: readTo(),
     };
     const hash = log.entryAt(commit)?.hash;
+    const pendingReads = this.#deps.pendingReads?.();
     const blank: Letter = {
       group: current.id,
       sender: network.member,
@@ -99,6 +102,7 @@ export class LetterComposer {
       messages: [],
       fork: this.#forkEvidence(),
       welcome: null,
+      ...(pendingReads && { pendingReads }),
     };
     await Promise.all([core.durable(), detached.flush()]);
     return { commit, pending, blank };
@@ -148,6 +152,7 @@ export class LetterComposer {
       LETTER_OVERHEAD +
       encodeLetter(blank).length +
       RUN_OVERHEAD +
+      (blank.pendingReads === undefined ? 0 : pendingReadsBytes(blank.pendingReads)) +
       (roster.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
       PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>

@@ -7,6 +7,7 @@ import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { Teaser } from '../../../shared/mailbox/teaser.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
+import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record.ts';
@@ -125,6 +126,8 @@ export class MailService {
   #collectUntil: number | null = monotonicNow() + BACKLOG_MS;
   #refreshing: Promise<void> = Promise.resolve();
   #hasUnapplied = false;
+  /** The user's read marks of pending messages at the start, or when they last changed, as JSON. */
+  #pendingReads: string | undefined;
   #hasPublishedKeys = false;
   #isClosed = false;
   /** The members that the replica has been told of. */
@@ -142,7 +145,9 @@ export class MailService {
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
     const readTo = (): Seq => presence?.readTo() ?? 0;
-    const composer = new LetterComposer({ ...deps, readTo, roster, state });
+    const pendingReads = (): PendingReads | undefined => presence?.pendingReads?.();
+    this.#pendingReads = JSON.stringify(pendingReads());
+    const composer = new LetterComposer({ ...deps, pendingReads, readTo, roster, state });
     this.#subscription = new MailSubscription({
       machine: state.machine,
       relays,
@@ -217,7 +222,9 @@ export class MailService {
   #onLetter(letter: Letter, isNewest: boolean): void {
     const [from, seq] = [letter.sender.key, letter.receipt.readTo];
     if (isNewest) this.#deps.onReadMark(from, seq);
-    if (isNewest && seq > 0) this.#deps.presence?.seen(from, { kind: 'has-read', seq });
+    const { pendingReads: pending } = letter;
+    if (isNewest && (seq > 0 || pending !== undefined))
+      this.#deps.presence?.seen(from, { kind: 'has-read', seq, ...(pending && { pending }) });
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
     this.#owner.ringing.read(letter);
     this.blobs.onLetter(letter, isNewest);
@@ -257,6 +264,15 @@ export class MailService {
   /** The group or the relays may have changed. */
   wake(): void {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
+  }
+
+  /** The user has read on. With a quorum, pending messages soon have numbers, and the state machine sees to the receipt. */
+  noteReadMark(): void {
+    const { roster, state } = this.#owner;
+    const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
+    if (reads !== this.#pendingReads && !roster.hasQuorum) state.machine.owe('due');
+    this.#pendingReads = reads;
+    this.wake();
   }
 
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */

@@ -201,7 +201,7 @@ export class Mailbox {
 
   /** The user has read on, which the next receipt tells. */
   noteReadMark(): void {
-    this.#service?.wake();
+    this.#service?.noteReadMark();
   }
 
   /** Resolves once each upload that is due has succeeded or failed. */

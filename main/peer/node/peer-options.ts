@@ -21,6 +21,7 @@ import {
   type ProtocolConfig,
   validateConfig,
 } from '../../../shared/protocol/config.ts';
+import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -128,6 +129,8 @@ export interface PeerOptions {
   readonly presence?: {
     /** The user's read position, sent to each peer that connects; 0 to keep it private. */
     readonly readTo: () => Seq;
+    /** Goes with `readTo`; undefined if there are none, or they are private. */
+    readonly pendingReads?: () => PendingReads | undefined;
     /** The user's read position, also if it is not shared. */
     readonly readHere?: () => Seq;
     /** Receives another member's presence. */

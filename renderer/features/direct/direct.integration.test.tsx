@@ -101,5 +101,5 @@ test('a message has no tick before the chat is accepted', async () => {
   const conversation = conversationOf([textRow(1, { author: ann.key })]);
   renderApp(createFakeBridge({ snapshot: snapshot({ status: chat, conversation }) }));
   const line = await screen.findByRole('article');
-  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('waits');
+  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('sending');
 });

@@ -38,7 +38,7 @@ const WHOLE = {
 };
 const MISSING = { ...WHOLE, here: 0, isWanted: true };
 const ON = { fileServers: ['https://p.example', 'https://q.example'] };
-const { download, tooLarge, upload } = t.delivery;
+const { download, tooLarge, uploading } = t.delivery;
 
 /** The user is Ann (1), and the only one online. Null switches the mailbox off. */
 function alone(part, admin = 1) {
@@ -79,15 +79,15 @@ const offer = () => screen.queryByRole('button', { name: t.mailbox.files.switchO
 test.each([
   ['a file', { file: FILE }],
   ['a photo with a reduced copy', { file: PHOTO, reduced: Uint8Array.of(1) }],
-])('%s is sent only once two servers have it', async (_, content) => {
+])('%s is sent once its upload has ended with a copy on a server', async (_, content) => {
   const fake = show({ rows: [own(1, content)], state: sent({ kind: 'uploading', fraction: 0 }) });
-  await screen.findByText(upload.progress(0));
+  await screen.findByText(uploading(0));
   const line = screen.getByRole('article');
   for (const [mail, words, tick] of [
-    [{ kind: 'uploading', fraction: 0.75, copies: 1 }, upload.progress(75), 'waits'],
-    [{ kind: 'refused' }, upload.refused, 'waits'],
-    [{ kind: 'refused', copies: 1 }, upload.oneServer, 'waits'],
-    [{ kind: 'stored', copies: 2 }, t.mailbox.delivery.sent, 'left'],
+    [{ kind: 'uploading', fraction: 0.75, copies: 1 }, uploading(75), 'sending'],
+    [{ kind: 'refused' }, t.delivery.refused, 'refused'],
+    [{ kind: 'refused', copies: 1 }, t.delivery.sent, 'sent'],
+    [{ kind: 'stored', copies: 2 }, t.delivery.sent, 'sent'],
   ]) {
     act(() => fake.emit('file-changed', sent(mail)));
     within(line).getByText(words);
@@ -98,7 +98,7 @@ test.each([
 test('each picture of an album shows that it is still being sent', async () => {
   const rows = [1, 2].map((seq) => own(seq, { file: PHOTO }));
   show({ rows, state: sent({ kind: 'uploading', fraction: 0.5 }) });
-  expect(await screen.findAllByLabelText(upload.progress(50))).toHaveLength(2);
+  expect(await screen.findAllByLabelText(uploading(50))).toHaveLength(2);
 });
 
 test('the details say who has the file and who waits', async () => {
@@ -112,14 +112,16 @@ test('the details say who has the file and who waits', async () => {
   fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
   const fact = async (term) => (await screen.findByText(term)).nextElementSibling.textContent;
   expect(await fact(t.delivery.holders)).toContain(t.and([ben.name, t.words.you]));
-  expect(await fact(upload.awaitedBy)).toContain(chiara.name);
+  expect(await fact(t.delivery.awaitedBy)).toContain(chiara.name);
 });
 
 test.each([
   [t.files.coming(3, 9), { mail: { kind: 'downloading' }, here: 3, sources: 1 }],
-  ...Object.entries(download).map(([kind, words]) => [words, { mail: { kind } }]),
-  [`${tooLarge.note} ${t.files.needsConnection}`, { mail: { kind: 'too-large' } }],
-  [t.files.needsConnection, {}],
+  [download.later, { mail: { kind: 'not-uploaded' } }],
+  [`${download.gone} ${download.later}`, { mail: { kind: 'gone' } }],
+  [download.unreachable, { mail: { kind: 'unreachable' } }],
+  [`${tooLarge.note} ${t.delivery.download.needsConnection}`, { mail: { kind: 'too-large' } }],
+  [t.delivery.download.needsConnection, {}],
 ])('a page without a connection says “%s”', async (words, part) => {
   show({
     can: BROWSER_CAPABILITIES,

@@ -60,18 +60,17 @@ test('a message is left for members only once the peer says so, and delivered on
   const sent = waitingMessage('Anybody?');
   const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), pending: [sent] });
   const line = (await screen.findAllByRole('article')).at(-1);
-  const { delivered, sent: onlySent } = t.mailbox.delivery;
-  expect(tickOf(line)).toBe('waits');
-  expect(line.textContent).not.toContain(t.states.unsent.place);
+  const { delivered, sent: onlySent } = t.delivery;
+  expect(tickOf(line)).toBe('sending');
   const report = (leftFor, deliveredTo) =>
     act(() => fake.emit('deliveries-changed', [{ message: sent.id, leftFor, deliveredTo }]));
   report([ben.key], []);
   within(line).getByText(onlySent);
   report([ben.key, chiara.key], []);
-  expect(tickOf(line)).toBe('left');
+  expect(tickOf(line)).toBe('sent');
   within(line).getByText(onlySent);
   report([chiara.key], [ben.key]);
-  expect(tickOf(line)).toBe('arrived');
+  expect(tickOf(line)).toBe('delivered');
   within(line).getByText(delivered);
 });
 
@@ -98,19 +97,22 @@ test('a message in the mailbox whose file is only here has one status', async ()
     ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: true },
   };
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
-  await screen.findByText(t.mailbox.delivery.withoutFile);
-  const { textContent } = screen.getByRole('article');
-  expect(screen.queryByText(t.mailbox.delivery.sent)).toBeNull();
-  expect(textContent).not.toContain(t.delivery.fileOnlyHere.note);
+  await screen.findByText(t.delivery.sending);
+  expect(screen.queryByText(t.delivery.sent)).toBeNull();
 });
 
-test('a message that everybody has read says so', async () => {
-  const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
-  const presence = { ...snapshot().presence, readTo: { [ben.key]: 1, [chiara.key]: 1 } };
+test('the user’s newest message counts its readers, also above an answer', async () => {
+  const conversation = conversationOf([
+    ...[1, 2].map((seq) => textRow(seq, { author: keyOf(1) })),
+    textRow(3),
+  ]);
+  const presence = { ...snapshot().presence, readTo: { [ben.key]: 3, [chiara.key]: 1 } };
   show({ status: status({ mailbox: mailbox() }), conversation, presence });
-  const line = await screen.findByRole('article');
+  const [older, line] = await screen.findAllByRole('article');
   expect(tickOf(line)).toBe('read');
-  within(line).getByText(t.mailbox.delivery.read);
+  within(line).getByText(t.delivery.readBy(1, 2));
+  expect(older.getAttribute('aria-label')).toContain(t.delivery.readBy(2, 2));
+  expect(older.textContent).not.toContain(t.delivery.readBy(2, 2));
 });
 
 test('a receipt names nobody, since members who are not connected may have the message too', async () => {
@@ -119,7 +121,7 @@ test('a receipt names nobody, since members who are not connected may have the m
   show({ status: status({ mailbox: mailbox(), peers }), conversation });
   const line = await screen.findByRole('article');
   expect(line.textContent).not.toContain(ben.name);
-  within(line).getByText(t.mailbox.delivery.delivered);
+  within(line).getByText(t.delivery.delivered);
 });
 
 test.each([
@@ -134,13 +136,13 @@ test.each([
     presence: { ...snapshot().presence, lastSeen },
     deliveries: [{ message: id, leftFor: [ben.key], deliveredTo: [] }],
   });
-  expect(tickOf((await screen.findAllByRole('article')).at(-1))).toBe('arrived');
+  expect(tickOf((await screen.findAllByRole('article')).at(-1))).toBe('delivered');
 });
 
 test('in a pair, a final message is not ticked before it is in the mailbox', async () => {
   const conversation = conversationOf([textRow(1, { author: keyOf(1) })]);
   show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), conversation });
-  expect(tickOf(await screen.findByRole('article'))).toBe('waits');
+  expect(tickOf(await screen.findByRole('article'))).toBe('sending');
 });
 
 test('another member’s message without a number carries no label', async () => {

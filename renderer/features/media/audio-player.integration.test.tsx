@@ -31,8 +31,8 @@ test('a voice message that a browser cannot fetch says why only after play is pr
     files: { [row.id]: state },
   });
   renderApp(fake, 360);
-  await screen.findByText(t.files.notYet);
-  expect(screen.queryByText(t.files.needsConnection)).toBeNull();
+  await screen.findByText(t.files.size(file.size));
+  expect(screen.queryByText(t.delivery.download.needsConnection)).toBeNull();
   fireEvent.click(screen.getByRole('button', { name: t.sound.play }));
-  await screen.findByText(t.files.needsConnection);
+  await screen.findByText(t.delivery.download.needsConnection);
 });

@@ -59,7 +59,7 @@ test('a photo with a reduced copy is ticked like a text, and its details say whe
   show([row], { ...whole, isUndelivered: true });
   const line = await screen.findByRole('article');
   await within(line).findByRole('button', { name: /film/ });
-  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('arrived');
+  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('delivered');
   await openDetails(line);
   await screen.findByText(t.delivery.originalOnlyHere);
 });
@@ -69,21 +69,18 @@ test('a message is ticked only once another member has its file, and its details
   const line = await screen.findByRole('article');
   const tick = (): string | null | undefined =>
     line.querySelector('.tick')?.getAttribute('data-tick');
-  await waitFor(() => expect(tick()).toBe('waits'));
-  expect(line.textContent).toContain(t.delivery.fileOnlyHere.note);
+  await waitFor(() => expect(tick()).toBe('sending'));
+  expect(line.textContent).toContain(t.delivery.sending);
   act(() => fake.emit('file-changed', { ...whole, holders: [keyOf(3)] }));
-  expect(tick()).toBe('arrived');
+  expect(tick()).toBe('delivered');
   await openDetails(line);
   const holders = (await screen.findByText(t.delivery.holders)).nextElementSibling;
   expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
 });
 
-test('a missing file names the offline member who has it', async () => {
-  const missing = { ...whole, here: 0, isWanted: true, holders: [keyOf(2)] };
-  const fake = show([textRow(1, { file })], missing);
-  await screen.findByText(t.delivery.waitsFor('Ben Okafor'));
-  act(() => fake.emit('file-changed', { ...missing, holders: [] }));
-  expect(screen.getByText(t.files.nobody)).toBeDefined();
+test('a missing file says what will bring it', async () => {
+  show([textRow(1, { file })], { ...whole, here: 0, isWanted: true, holders: [keyOf(2)] });
+  await screen.findByText(t.delivery.download.later);
 });
 
 test('a downloaded file keeps its state when a new snapshot arrives', async () => {
@@ -105,12 +102,16 @@ test('an offline member has not read everything while a message is pending', asy
   expect(screen.queryByText(new RegExp(t.people.hasReadAll))).toBe(null);
 });
 
-test('a late message shows its arrival time, even directly after a punctual one', async () => {
-  const arrivedAt = SAMPLE_NOW + 3_600_000;
-  show([textRow(1), textRow(2, { arrivedAt })], whole);
-  const [first, second] = (await screen.findAllByRole('article')) as [HTMLElement, HTMLElement];
+test('a late message shows its arrival time only below one that was written clearly later', async () => {
+  const arrivedAt = SAMPLE_NOW + 60_000;
+  const written = [50, 10, 40, 11].map((minutes) => SAMPLE_NOW - minutes * 60_000);
+  show(
+    written.map((sentAt, index) => textRow(index + 1, { sentAt, arrivedAt })),
+    whole,
+  );
+  const lines = await screen.findAllByRole('article');
   const words = t.delivery.arrived(formatTime(arrivedAt));
-  expect(within(first).queryByText(words)).toBe(null);
-  expect(within(second).getByText(words)).toBeDefined();
-  expect(second.getAttribute('aria-label')).toContain(words);
+  const expected = [false, false, true, false];
+  expect(lines.map((line) => line.textContent.includes(words))).toEqual(expected);
+  expect(lines.map((line) => line.getAttribute('aria-label').includes(words))).toEqual(expected);
 });

@@ -59,11 +59,11 @@ function composer(): HTMLTextAreaElement {
   return screen.getByRole('textbox', { name: 'Message' });
 }
 
-test('the tick of an own message lists its readers', async () => {
+test('the tick of an own message counts its readers', async () => {
   act(() => fake.emit('presence-changed', { ...snapshot().presence, readTo: { [keyOf(3)]: 42 } }));
   const line = await lineOf('I do');
   await userEvent.hover(line);
-  expect(within(line).getByTitle(/^Read by Chiara\./)).toBeDefined();
+  expect(within(line).getByTitle(/^Read by 1 of 2/)).toBeDefined();
 });
 
 test('only own pending messages have a tick, which shows whether others have them', async () => {
@@ -80,8 +80,8 @@ test('only own pending messages have a tick, which shows whether others have the
     return [place?.querySelector('svg')?.dataset['tick'], place?.textContent];
   };
   expect(await signsOf('Theirs')).toEqual([undefined, '']);
-  expect(await signsOf('Mine')).toEqual(['arrived', '']);
-  expect(await signsOf('Just typed')).toEqual(['waits', 'sending']);
+  expect(await signsOf('Mine')).toEqual(['delivered', '']);
+  expect(await signsOf('Just typed')).toEqual(['sending', '']);
 });
 
 test('the legend is shown only on the user’s first day', async () => {

@@ -25,12 +25,10 @@ afterEach(() => {
 
 const capabilities = BROWSER_CAPABILITIES;
 
-test.each([
-  [Uint8Array.of(1), t.files.fullSizeLater],
-  [new Uint8Array(0), t.files.pictureLater],
-])(
-  'a picture out of reach opens in the viewer, which names who has it; a download is a ring (%#)',
-  async (thumbnail, note) => {
+test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
+  'a picture out of reach opens in the viewer, which says when it loads; a download is a ring (%#)',
+  async (thumbnail) => {
+    const note = t.delivery.download.needsConnection;
     const file = {
       digest: 'd',
       size: 9,
@@ -54,12 +52,12 @@ test.each([
       ...fake,
       bridge: { ...fake.bridge, fetchFile, getFile: () => Promise.resolve(missing) },
     });
-    await screen.findByRole('img', { name: note('Ben Okafor') });
-    expect(screen.queryByText(note('Ben Okafor'))).toBeNull();
+    await screen.findByRole('img', { name: note });
+    expect(screen.queryByText(note)).toBeNull();
     expect(screen.queryByRole('button', { name: t.files.stop })).toBeNull();
     await userEvent.click(screen.getByRole('button', { name: /hut\.jpg/ }));
     const viewer = within(await screen.findByRole('dialog'));
-    await viewer.findByText(note('Ben Okafor'));
+    await viewer.findByText(note);
     expect(viewer.queryAllByRole('img', { name: /hut\.jpg/ })).toHaveLength(thumbnail.length);
 
     act(() => fake.emit('file-changed', { ...missing, sources: 1, here: 3 }));

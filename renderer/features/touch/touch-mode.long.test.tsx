@@ -1,6 +1,6 @@
 /** Tests the behaviour of touch mode, and that a browser offers only what it can do. */
 import userEvent from '@testing-library/user-event';
-import { act, cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -19,8 +19,6 @@ import {
   textRow,
 } from '../../testing/samples.ts';
 import { sceneOf } from '../../testing/scenes.ts';
-import { TouchContext } from '../../ui/touch/touch-context.ts';
-import { DeliveryTickIcon } from '../conversation/row-number.tsx';
 
 afterEach(() => {
   cleanup();
@@ -78,15 +76,6 @@ test('a private chat has a line about the mailbox only if somebody has switched 
   await screen.findByRole('note', { name: /^#4/ });
   const lines = [...document.querySelectorAll<HTMLElement>('[data-kind="mailbox"]')];
   expect(lines.map(({ dataset }) => dataset['seq'])).toEqual(['3', '4']);
-});
-
-test.each([
-  [true, 'lucide-check'],
-  [false, 'lucide-mail'],
-])('a message in the mailbox has one sign for sent (touch: %s, %s)', (isTouch, sign) => {
-  const icon = <DeliveryTickIcon tick="left" />;
-  const { container } = render(<TouchContext value={isTouch}>{icon}</TouchContext>);
-  expect([...(container.querySelector('.tick')?.classList ?? [])]).toContain(sign);
 });
 
 test('focus is drawn after a key, and not after a touch', async () => {

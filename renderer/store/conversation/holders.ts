@@ -59,11 +59,11 @@ export function holdersOf(
 /** The other current devices that are known to have all of a file. */
 export function fileHoldersOf(
   status: PeerStatus | null,
-  { holders, mail }: FileState,
+  { browsers = [], holders, mail }: FileState,
 ): readonly PeerKey[] {
   const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
   const gone = (status?.members ?? []).filter((member) => !isCurrentMember(member));
-  return [...new Set([...holders, ...receivedBy])].filter(
+  return [...new Set([...holders, ...browsers, ...receivedBy])].filter(
     (holder) => !gone.some(({ key }) => key === holder),
   );
 }

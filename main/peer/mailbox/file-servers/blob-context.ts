@@ -17,6 +17,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly roster: MailRoster;
   readonly self: PeerKey;
   readonly state: MailStore;
+  readonly isOwnDevice: (key: PeerKey) => boolean;
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */
   readonly isTooCostly: (bytes: number) => boolean;

@@ -88,6 +88,7 @@ export class BlobService implements FileMailer {
         // The owed receipt is stored, so the news outlasts a restart.
         state.machine.owe('due');
       },
+      isOwnDevice: (key) => group.isSelf(key),
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > METERED_BYTES_MAX && isMetered?.() === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
@@ -276,12 +277,11 @@ export class BlobService implements FileMailer {
     if (recent.some((one) => this.#had?.has(one.message) === false && !own.includes(one)))
       this.#deps.state.machine.owe('due');
     this.#had = new Set(recent.map(({ message }) => message));
+    for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;
     this.#reportedMail = new Map();
     for (const digest of [...own.map((one) => one.digest), ...local.exchange.wanted]) {
       const mail = this.mailOf(digest);
-      if (mail !== null && 'receivedBy' in mail && mail.receivedBy.length > 0)
-        local.holders.markDelivered(digest);
       this.#reportedMail.set(digest, JSON.stringify(mail));
       if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);
     }

@@ -55,9 +55,17 @@ export class FileSender {
     const absent = this.#absent;
     return this.recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
+      // Once another person has it, a failed upload is no reason to stay open: every holder retries.
+      if (this.#wasTried(file) && this.isDelivered(file)) return false;
       const needed = this.#wasTried(file) ? 1 : this.#deps.uploader.copiesNeeded;
       return this.#copiesOf(file) < needed || !this.#hasPointer(file);
     }).length;
+  }
+
+  /** Whether a device of another person has the file. */
+  isDelivered(file: SentFile): boolean {
+    const { isOwnDevice, roster } = this.#deps;
+    return roster.others.some(({ member: { key } }) => !isOwnDevice(key) && this.#has(key, file));
   }
 
   /** Null unless this is a recent file of the user. */

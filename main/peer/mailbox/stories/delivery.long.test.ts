@@ -1,7 +1,9 @@
 /** What travels by mail, what is posted again, and what bad relays change about it. */
 import { expect, test } from 'vitest';
+import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Peer } from '../../assembly/peer.ts';
+import { PresenceTracker } from '../../groups/presence.ts';
 import { until, valueOf } from '../../node/testing/peers.ts';
 import {
   DAY_MS,
@@ -164,3 +166,45 @@ test('an idle group posts nothing while members are away, also across restarts a
   await visitAll();
   expect(postedSince()).toHaveLength(0);
 });
+
+test.each([true, false])(
+  'a message without a number is acknowledged, and marked as read (receipts: %s)',
+  async (showReading) => {
+    const [ada, ben] = await (await World.create()).threeVoters();
+    const readPending = {};
+    const visit = async (person, settings = DEFAULT_SETTINGS) => {
+      let peer: Peer | undefined;
+      const tracker = new PresenceTracker({
+        ...{ settings: () => settings, readTo: () => 0, readPending: () => readPending },
+        ...{ self: () => peer?.status().key ?? null, show: (frame) => peer?.sendPresence(frame) },
+        ...{ changed: () => undefined, known: {}, remember: () => undefined },
+      });
+      const presence = {
+        readTo: () => 0,
+        pendingReads: () => tracker.pendingReads,
+        seen: (who, frame) => tracker.receive(who, frame),
+      };
+      peer = await person.start({ presence });
+      return { key: peer.status().key, peer, tracker };
+    };
+    const writer = await visit(ada);
+    const text = valueOf(await writer.peer.messages.sendMessage('at nine'));
+    await quit(writer.peer);
+
+    const reader = await visit(ben, { ...DEFAULT_SETTINGS, showReading });
+    await until(() => expect(pendingIds(reader.peer)).toContain(text));
+    // The receipt is out before Ben looks at the message.
+    await reader.peer.mailbox.flush();
+    readPending[writer.key] = text;
+    reader.tracker.applySettings();
+    await quit(reader.peer);
+
+    const { peer, tracker } = await visit(ada);
+    const mail = () => peer.mailbox.deliveries().find(({ message }) => message === text);
+    await until(() => expect(mail()?.deliveredTo).toEqual([reader.key]));
+    await until(() =>
+      expect(tracker.view.readOwnTo[reader.key]).toBe(showReading ? text : undefined),
+    );
+    expect(pendingIds(peer)).toContain(text);
+  },
+);

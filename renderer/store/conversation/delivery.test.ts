@@ -1,0 +1,74 @@
+/** The delivery of the user's (Ann's) messages, from each kind of evidence. */
+import { expect, test } from 'vitest';
+import { keyOf, member, peer, snapshot, status } from '../../testing/samples.ts';
+import { deliveryOf, describeDelivery } from './delivery.ts';
+
+const [ann, ben, chiara, annsPhone, bensPhone] = [1, 2, 3, 4, 5].map(keyOf);
+const members = [...status().members, { ...member(4), person: ann }, { ...member(5), person: ben }];
+const relays = ['wss://a.example', 'wss://b.example'].map((url) => ({ url, state: 'ok' }));
+const mailbox = { state: 'on', relays, unreachable: [], unposted: 0 };
+const FINAL = { seq: 7, state: 'final' };
+
+/** Ann is the only one online, in a group with the mailbox, and her message `m5` has no number. */
+function shown({ file, group, mail, presence, row, ...part }) {
+  const facts = {
+    status: status({ established: false, leader: null, peers: [], members, mailbox, ...group }),
+    presence: { ...snapshot().presence, ...presence },
+    deliveries: [{ message: 'm5', leftFor: [], deliveredTo: [], ...mail }],
+    files: new Map(file && [['d', { holders: [], isUndelivered: false, ...file }]]),
+    unsent: new Set(),
+    ...part,
+  };
+  const content = { kind: 'text', file: file && { digest: 'd' } };
+  const message = { id: 'm5', author: ann, seq: null, state: 'provisional', content, ...row };
+  const delivery = deliveryOf(facts, message);
+  return delivery && describeDelivery(delivery);
+}
+
+const [left, received] = [{ leftFor: [ben] }, { deliveredTo: [bensPhone] }];
+const onServers = (part) => ({ mail: { kind: 'stored', copies: 2, receivedBy: [], ...part } });
+
+test.each([
+  ['is nowhere else', {}, 'Sending…'],
+  ['waits on relays', { mail: left }, 'Sent'],
+  ['is on her phone', { mail: { ...left, deliveredTo: [annsPhone] } }, 'Sent'],
+  ['is ordered with only her phone connected', { group: { peers: [peer(4)] } }, 'Sending…'],
+  ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Delivered'],
+  ['has a receipt', { mail: received }, 'Delivered'],
+  ['is older than a delivered one', { mail: received, row: { id: 'm4' } }, 'Delivered'],
+  ['is older than all that is known', { mail: left, row: { id: 'm4' } }, null],
+  ['is read without a number', { presence: { readOwnTo: { [ben]: 'm6' } } }, 'Read by 1 of 2'],
+  ['is newer than a read mark', { mail: left, presence: { readOwnTo: { [ben]: 'm4' } } }, 'Sent'],
+  [
+    'is read on two devices of Ben and on her own',
+    { row: FINAL, presence: { readTo: { [ben]: 7, [bensPhone]: 8, [annsPhone]: 7 } } },
+    'Read by 1 of 2',
+  ],
+  [
+    'was read before and after it got its number',
+    { row: FINAL, presence: { readTo: { [ben]: 7 }, readOwnTo: { [chiara]: 'm5' } } },
+    'Read by 2 of 2',
+  ],
+  [
+    'is read in a chat of two',
+    { group: { members: members.slice(0, 2) }, presence: { readOwnTo: { [ben]: 'm5' } } },
+    'Read',
+  ],
+  ['has nobody to go to', { row: FINAL, group: { members: members.slice(0, 1) } }, null],
+  ['is Ben’s', { mail: received, row: { author: ben } }, null],
+  ['has a file that is only here', { mail: received, file: { isUndelivered: true } }, 'Sending…'],
+  ['has a file on servers', { mail: received, file: onServers() }, 'Sent'],
+  ['is slower than its file', { file: onServers() }, 'Sending…'],
+  [
+    'has a file that her phone has fetched',
+    { mail: received, file: onServers({ receivedBy: [annsPhone] }) },
+    'Sent',
+  ],
+  [
+    'has a file that Ben has fetched from a server',
+    { mail: received, file: onServers({ receivedBy: [bensPhone] }) },
+    'Delivered',
+  ],
+])('a message that %s', (_, facts, words) => {
+  expect(shown(facts)).toBe(words);
+});
