@@ -1,5 +1,5 @@
 # Builds the installers of a release, each on the system that it is for. A tag makes a draft of a release of them, with
-# notes and checksums. A person tries the installers, then publishes the draft.
+# notes and checksums. A person tries the installers, then publishes the draft. docs/publish.md has the steps.
 name: Installers
 on:
   push:
@@ -14,7 +14,26 @@ env:
   LOCKSTEP_SITE: ${{ vars.LOCKSTEP_SITE }}
 
 jobs:
+  # Fails in seconds on what would otherwise fail after the builds, or in the workflow Site.
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version-file: .nvmrc
+      - run: node scripts/check-release.mjs
+        env:
+          IS_PRIVATE: ${{ github.event.repository.private }}
+          LOCKSTEP_FORWARDER: ${{ vars.LOCKSTEP_FORWARDER }}
+          CLOUDFLARE_ACCOUNT_ID: ${{ vars.CLOUDFLARE_ACCOUNT_ID }}
+          HAS_CLOUDFLARE_API_TOKEN: ${{ secrets.CLOUDFLARE_API_TOKEN != '' }}
+
   build:
+    needs: check
     strategy:
       fail-fast: false
       matrix:
@@ -68,7 +87,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .nvmrc
-      - run: node scripts/release-notes.mjs "$GITHUB_REF_NAME" > notes.md
+      - run: node scripts/check-release.mjs > notes.md
       - uses: actions/download-artifact@v7
         with:
           path: files

@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages, with the downloads of the newest release. CONTRIBUTING.md says how to set it up.
+# Publishes the site on GitHub Pages, with the downloads of the newest release. docs/publish.md says how to set it up.
 name: Site
 on:
   release:
@@ -32,6 +32,10 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version-file: .nvmrc
+      - run: node scripts/check-release.mjs
+        env:
+          CLOUDFLARE_ACCOUNT_ID: ${{ vars.CLOUDFLARE_ACCOUNT_ID }}
+          HAS_CLOUDFLARE_API_TOKEN: ${{ secrets.CLOUDFLARE_API_TOKEN != '' }}
       - run: npm run site
       - uses: actions/upload-pages-artifact@v4
         with:
