@@ -9,7 +9,7 @@ async function joinAndTalk(ofAda: StartOptions, ofBen: StartOptions): Promise<vo
   const group = new Cluster();
   onTestFinished(() => group.close());
   const args = (await twoRelays()).flatMap(({ url }) => ['--mailbox', url]);
-  const founder = await group.startPeer(1, args, ofAda);
+  const founder = await group.startPeer(1, [...args, '--group-name', 'Lake weekend'], ofAda);
   await founder.statusWhere('the mailbox is on', (status) => mailboxOf(status)?.state === 'on');
   await group.allFinal([await founder.say({ cmd: 'send', text: 'before' })]);
   const joining = { ...ofBen, joinBy: ['--invite', await founder.invite({ uses: 1 })] };

@@ -29,6 +29,18 @@ test('the link format is stable, and round-trips', () => {
   expect(parseInvite(link)).toEqual({ ok: true, value: invitation });
 });
 
+test('a link escapes neither spaces nor ports, and names two members beside its relays', () => {
+  const relays = ['wss://relay.example:8443', 'ws://127.0.0.1:7000'];
+  const full = { ...invitation, name: 'C++ club 2', relays };
+  expect(formatInvite(full)).toContain('&name=C%2B%2B+club+2&');
+  expect(formatInvite(full)).toContain(
+    '&relay=relay.example:8443&relay=ws%3A%2F%2F127.0.0.1:7000&',
+  );
+  expect(parseInvite(formatInvite(full))).toEqual({ ok: true, value: full });
+  const [maker, ...others] = [1, 2, 3].map((id) => ({ id, address: `h${id}:1`, up: true }));
+  expect(seedsFor(maker, others, true)).toEqual(['1:h1:1', '3:h3:1']);
+});
+
 test('a link with relays needs no address', () => {
   const byMail = { ...invitation, seeds: [], relays: ['wss://relay.example'] };
   expect(parseInvite(formatInvite(byMail))).toEqual({ ok: true, value: byMail });

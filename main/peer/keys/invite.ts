@@ -135,6 +135,9 @@ export function admissionFor(ticket: Ticket, joiner: Identity): Admission {
 /** Members named in a new link; more would make its QR code hard to scan. */
 const NAMED_MAX = 4;
 
+/** Members named in a link with relays, which also works when none of them answers. */
+const NAMED_BESIDE_RELAYS_MAX = 2;
+
 /** Addresses in a new link, for the same reason. */
 const ADDRESSES_MAX = 6;
 
@@ -154,12 +157,13 @@ export interface SeedCandidate {
 export function seedsFor(
   maker: SeedCandidate,
   others: readonly SeedCandidate[],
+  hasRelays = false,
 ): readonly string[] {
   const known = others.filter(hasAddress);
   const byUse = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
   return [maker, ...byUse]
     .filter(hasAddress)
-    .slice(0, NAMED_MAX)
+    .slice(0, hasRelays ? NAMED_BESIDE_RELAYS_MAX : NAMED_MAX)
     .flatMap(({ id, address }) =>
       address.split(',').map((each, round) => {
         const isLast = parseAddressList(each).every(isLoopbackHost);
@@ -199,17 +203,16 @@ export function formatInvite(invitation: Invitation): string {
   return `lockstep://${isForDevice ? 'device' : 'join'}?${fields.join('&')}`;
 }
 
-/** Also escapes the characters that end a link in running text, or are markup. */
+/** Form encoding. Also escapes the characters that end a link in running text, or are markup. */
 function encodeName(name: string): string {
-  return encodeURIComponent(name).replaceAll(
-    /['()*!]/g,
-    (sign) => `%${sign.charCodeAt(0).toString(16)}`,
-  );
+  return encodeURIComponent(name)
+    .replaceAll('%20', '+')
+    .replaceAll(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 }
 
 /** `wss://` is implied. Mail programs would take a whole URL inside the link for a link of its own. */
 function encodeRelay(url: string): string {
-  return encodeURIComponent(url.replace(/^wss:\/\//, ''));
+  return encodeURIComponent(url.replace(/^wss:\/\//, '')).replaceAll(/%3A(?=\d)/g, ':');
 }
 
 /** Malformed relays are skipped, since the seeds may still work. */

@@ -253,7 +253,7 @@ export class MembershipCommands implements MembershipHandlers {
       by,
       ...(people && { people }),
       relays,
-      seeds: seedsFor(own, others),
+      seeds: seedsFor(own, others, relays.length > 0),
     });
   }
 }
