@@ -5,7 +5,8 @@ export const siteGerman: SiteTexts = {
   language: 'de',
   other: 'English',
 
-  description: 'Ein Gruppenchat für deinen Computer, ohne Konto und ohne eine Firma dazwischen.',
+  description:
+    'Ein Gruppenchat für Handy oder Computer, ohne Konto und ohne eine Firma dazwischen.',
   playground: 'Sieh, wie es funktioniert',
   source: 'Quellcode',
   toProtocol: 'Für Neugierige: das Protokoll',
@@ -13,7 +14,7 @@ export const siteGerman: SiteTexts = {
   front: {
     title: 'Ein Chat, der eurer Gruppe gehört',
     words:
-      'Nachrichten, Fotos und Dateien gehen verschlüsselt von Computer zu Computer. Kein Konto, keine Firma dazwischen.',
+      'Nachrichten, Fotos und Dateien gehen verschlüsselt von Gerät zu Gerät. Kein Konto, keine Firma dazwischen.',
     inBrowser: 'Eine Gruppe in diesem Browser gründen',
     example: 'Ein Beispiel mit erfundenen Leuten',
     picture:
@@ -121,7 +122,8 @@ export const siteGerman: SiteTexts = {
     named: 'Du bist zu „{group}“ eingeladen',
     byName: '{by} lädt dich in eine Gruppe ein',
     byNameNamed: '{by} lädt dich zu „{group}“ ein',
-    words: 'Lockstep ist ein privater Gruppenchat: kostenlos, ohne Konto und ohne Telefonnummer.',
+    words:
+      'Lockstep ist ein privater Gruppenchat für Handy oder Computer: kostenlos, ohne Konto und ohne Telefonnummer.',
     oneOther: '1\u00a0weitere Person',
     others: '{count}\u00a0weitere',
     onlyNear:

@@ -5,7 +5,7 @@ export const siteEnglish = {
   other: 'Deutsch',
 
   description:
-    'A group chat for your computer, without an account and without a company in between.',
+    'A group chat for your phone or computer, without an account and without a company in between.',
   playground: 'See how it works',
   source: 'Source code',
   toProtocol: 'For the curious: the protocol',
@@ -13,7 +13,7 @@ export const siteEnglish = {
   front: {
     title: 'A chat that belongs to your group',
     words:
-      'Messages, photos and files travel encrypted from computer to computer. No account, no company in between.',
+      'Messages, photos and files travel encrypted from device to device. No account, no company in between.',
     inBrowser: 'Start a group in this browser',
     example: 'An example, with made-up people',
     picture:
@@ -120,7 +120,8 @@ export const siteEnglish = {
     named: 'You are invited to “{group}”',
     byName: '{by} invites you to a group',
     byNameNamed: '{by} invites you to “{group}”',
-    words: 'Lockstep is a private group chat: free, with no account and no phone number.',
+    words:
+      'Lockstep is a private group chat for your phone or computer: free, with no account and no phone number.',
     oneOther: '1\u00a0other',
     others: '{count}\u00a0others',
     onlyNear:
