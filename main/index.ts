@@ -104,7 +104,9 @@ const preload = join(dist, 'preload', 'index.cjs');
 /** URL of the latest release; null if this build has none. */
 const releases = app.isPackaged ? releaseUrlOf(process.resourcesPath) : null;
 /** URL of the site that invite links point to, for people without Lockstep; null if this build has none. */
-const site = app.isPackaged ? siteUrlOf(app.getAppPath()) : process.env['LOCKSTEP_SITE'] || null;
+const builtSite = app.isPackaged
+  ? siteUrlOf(app.getAppPath())
+  : process.env['LOCKSTEP_SITE'] || null;
 /** How long the window waits for its first group before it shows the opening state, milliseconds. */
 const firstGroupTimeoutMs = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
@@ -315,6 +317,7 @@ function openGroups(
   const around = { nearby: discovery, room, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
+  const site = (): string | null => store.settings().site ?? builtSite;
   const manager = new GroupManager({
     openPeerHandle,
     views,
@@ -360,7 +363,7 @@ function openGroups(
     update: () => updates.found,
     region: systemRegion(),
     accountName,
-    download: site ?? releases,
+    download: () => site() ?? releases,
     isTile: line.tile !== null,
     statusPolls: new SharedTimer(statusPollMs),
     send: window.emit,

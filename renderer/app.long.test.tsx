@@ -718,10 +718,9 @@ describe('the details panel', () => {
     const dialog = within(screen.getByRole('dialog', { name: 'Invite people' }));
     const { link } = inviteView();
     expect(await dialog.findByDisplayValue(link ?? '')).toBeDefined();
-    expect(dialog.getByRole('img', { name: 'QR code of the invite link' })).toBeDefined();
     await userEvent.click(dialog.getByRole('button', { name: 'Copy invitation' }));
     expect(await dialog.findByText(/^Copied/)).toBeDefined();
-    expect(asked(fake, 'copyText')).toEqual([{ text: expect.stringMatching(/^You are invited/) }]);
+    expect(asked(fake, 'copyText')).toEqual([{ text: expect.stringMatching(/^To join/) }]);
     await userEvent.click(dialog.getByRole('button', { name: 'Close' }));
     expect(screen.queryByRole('dialog')).toBeNull();
   });

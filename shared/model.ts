@@ -5,6 +5,7 @@
  */
 import type { Features } from './features.ts';
 import type { GroupInfoView, PictureView } from './group-info/views.ts';
+import type { TurnedAway } from './invites/turned-away.ts';
 import type { FileMail, MailboxStatus, MailDelivery } from './mailbox/status.ts';
 import type { Payload } from './record/payload.ts';
 import type { Result } from './result.ts';
@@ -344,6 +345,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly direct?: { readonly founder: PersonKey; readonly to: string };
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
+  /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
+  readonly turnedAway?: readonly TurnedAway[];
   readonly anywhere: Reachability;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;

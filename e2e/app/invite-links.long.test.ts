@@ -36,7 +36,6 @@ test('an invite link comes from the system or the clipboard, and is enough to jo
   }
 
   // A second instance on the same folder forwards its link and exits.
-  await dialog.getByText(t.invite.more).click();
   await ada.choose(t.invite.people, t.invite.uses(1));
   await expect.poll(() => link.inputValue()).not.toBe(first);
   const second = await link.inputValue();

@@ -42,7 +42,6 @@ test(
     await ada.choose(t.invite.people, t.invite.uses(1));
     await expect.poll(() => linkIn(ada)).not.toBe(replaced);
     await ada.page.getByText(t.invite.all(1)).waitFor();
-    await ada.page.getByRole('img', { name: t.invite.code }).waitFor();
     const link = await linkIn(ada);
     const ben = await cluster.startPeer(2, ['--name', 'Ben'], { joinBy: ['--invite', link] });
     const eve = await openAs('Eve');

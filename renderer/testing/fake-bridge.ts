@@ -152,7 +152,11 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     joinGroup: () => answers.join,
     getInvites: () => answers.invites,
     makeInvite: ({ until, uses }) => {
-      const made = inviteView({ key: keyOf(answers.invites.length + 50), until, uses });
+      const made = inviteView({
+        key: keyOf(50 + requests.filter(({ name }) => name === 'makeInvite').length),
+        until,
+        uses,
+      });
       answers.invites = [...answers.invites, made];
       return ok(made);
     },

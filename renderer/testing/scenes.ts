@@ -212,6 +212,13 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
       { ...talk(14, { status: status({ anywhere: 'on' }) }), invites },
     );
   },
+  'invite-site': () => {
+    const link = `https://chat.example/join/#${inviteView().link}&seed=${FAR}&relay=a.example`;
+    return over(
+      { kind: 'invite' },
+      { ...talk(14, { status: status({ anywhere: 'on' }) }), invites: [inviteView({ link })] },
+    );
+  },
   ways: () => {
     const place = '10.0.0.5:6001';
     const ben = {
@@ -247,6 +254,10 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   hiding: () => fromMenu('m4', t.message.hide),
   'last-copy': () => fromMenu('m2', t.words.more, t.files.free),
   removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
+  'invite-enter-site': () => ({
+    ...sceneOf('dialog-invite-elsewhere'),
+    clicks: { names: [t.phones.enterSite] },
+  }),
   'invite-copied': () => ({ ...sceneOf('dialog-invite-here'), clicks: { names: [t.invite.copy] } }),
   'invite-options': () => ({
     ...sceneOf('dialog-invite-elsewhere'),

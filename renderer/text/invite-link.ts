@@ -19,9 +19,24 @@ export function isLanOnlyLink(link: string): boolean {
   return !isMailLink(link) && reachOf(seedsIn(link)) === 'network';
 }
 
-/** Wraps a link in instructions for the recipient. `download` is the page that has the app, if there is one. */
+/** Wraps a link in one sentence for the recipient. `download` is the page that has the app, if there is one. */
 export function invitationWith(link: string, download: string | null): string {
-  return t.invite.toSend(read(link)?.name ?? '', link, isLanOnlyLink(link), download);
+  const [group, isNear] = [read(link)?.name ?? '', isLanOnlyLink(link)];
+  const sentence = isSiteLink(link)
+    ? t.invite.toOpen(group, isNear, isMailLink(link))
+    : t.invite.toPaste(group, isNear, download);
+  // The link comes last, so that no following word can become part of it.
+  return `${sentence}\n\n${link}`;
+}
+
+/** Whether the link is the address of a site's invitation page. */
+export function isSiteLink(link: string): boolean {
+  return /^https?:/.test(link);
+}
+
+/** What the holder of the link gets. */
+export function trustLineFor(link: string): string {
+  return isMailLink(link) ? t.mailbox.invite.trust : t.invite.trust;
 }
 
 function read(link: string): InviteLink | null {

@@ -4,6 +4,7 @@
  */
 import type { LanguageChoice } from '../i18n/texts.ts';
 import type { InvitePeople } from '../invites/people.ts';
+import type { TurnedAway } from '../invites/turned-away.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
 import type { Teaser } from '../mailbox/teaser.ts';
@@ -142,6 +143,8 @@ export interface GroupCard {
   readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */
   readonly friends: InviteReach | null;
+  /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
+  readonly turnedAway?: readonly TurnedAway[];
   /** `undecided` until the mailbox has been on, or its offer declined. Absent if this app stays out of every mailbox. */
   readonly mailbox?: 'undecided' | 'decided';
   /** When this app first opened the group, milliseconds since 1970. */
@@ -523,6 +526,8 @@ export interface Settings {
   readonly alwaysOn: boolean | null;
   readonly textSize: (typeof TEXT_SIZES)[number];
   readonly fileRoom: (typeof FILE_QUOTAS_GB)[number];
+  /** The site to which invitations lead, in place of the build's own. */
+  readonly site?: string;
 }
 
 /** The data for a link preview. */

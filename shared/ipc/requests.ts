@@ -122,6 +122,8 @@ export const GROUP_REQUESTS = {
   ),
   /** Sets how far invites must reach, and reopens the group if its network settings fall short. */
   setInviteReach: inGroup({ friends: inviteReach }, formOutcome<null>),
+  /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
+  dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
   /** Reopens the group listening on all interfaces. The choice persists. */
   listenEverywhere: inGroup({}, formOutcome<null>),
   /** Reopens the group with access over the internet on or off. The choice persists. */

@@ -3,6 +3,7 @@
  * errors.
  */
 import * as v from 'valibot';
+import { parseSite } from '../invites/site.ts';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
 import { MEDIA, PIXELS_MAX, THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
@@ -110,4 +111,10 @@ export const settings = v.strictObject({
   textSize: v.picklist(TEXT_SIZES),
   // Older versions did not write it.
   fileRoom: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
+  site: v.exactOptional(
+    v.pipe(
+      v.string(),
+      v.check((site) => parseSite(site) === site),
+    ),
+  ),
 });

@@ -135,6 +135,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     metadata,
     outbox,
     store,
+    onTurnedAway: () => {
+      status.invalidate();
+      if (core.replica !== null) core.schedule();
+    },
   });
   const detached: DetachedMessages = new DetachedMessages({
     core,

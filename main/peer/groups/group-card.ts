@@ -46,6 +46,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     (status === null ? null : groupTitleOf(status)) ?? stored?.title ?? inviteGroupName(invite);
   const diverged = status?.diverged === true || stored?.diverged === true;
   const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
+  const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   return {
     ref,
     group: stored?.group ?? inviteGroupId(invite) ?? '',
@@ -70,6 +71,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(stored?.isArchived === true && { isArchived: true }),
     ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
     friends: stored?.friends ?? null,
+    ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',
     }),

@@ -3,6 +3,7 @@
  * status, and answers the requests about the group as a whole. Entries are emitted in order, and never for a cancelled attempt.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
+import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type {
   ChatColours,
   FormError,
@@ -66,8 +67,8 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
   readonly log: Logger;
-  /** URL of the download site; null if this build has none. */
-  readonly site: string | null;
+  /** The URL of the site, which the user may change; null if there is none. */
+  readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
@@ -283,6 +284,24 @@ export class GroupSession implements GroupHandlers {
     return opened;
   }
 
+  dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {
+    const stored = this.#stored()?.turnedAway ?? [];
+    this.#storeTurnedAway(stored.map((one) => (one.state === 'new' ? { ...one, state } : one)));
+    return null;
+  }
+
+  /** Writes at once: the mailbox does not read a refused request again. */
+  #storeTurnedAway(turnedAway: readonly StoredTurnedAway[]): void {
+    this.#options.store.updateGroupNow(this.ref, { turnedAway });
+    this.#options.changed();
+  }
+
+  #noteTurnedAway({ turnedAway = [] }: PeerStatus): void {
+    const stored = this.#stored()?.turnedAway ?? [];
+    const all = withTurnedAway(stored, turnedAway);
+    if (all !== stored) this.#storeTurnedAway(all);
+  }
+
   /** Makes the peer reachable from where the friends are (local network or internet), and keeps existing routes. */
   #openTo(friends: InviteReach): Promise<Result<null, FormError>> {
     const isUnreachable =
@@ -430,6 +449,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   #onStatus(reported: PeerStatus): void {
+    this.#noteTurnedAway(reported);
     const status = this.withKnownDeparture(reported);
     const { changed, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;

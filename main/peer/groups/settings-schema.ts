@@ -1,5 +1,6 @@
 /** The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. */
 import * as v from 'valibot';
+import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
 import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
@@ -101,6 +102,18 @@ export const groupSchema = v.object({
   clocks: v.optional(v.record(v.string(), number)),
   /** The app has already warned about closing while invites are outstanding. */
   doorExplained: v.optional(v.boolean()),
+  /** The people whom the user's invites have turned away. */
+  turnedAway: v.optional(
+    v.array(
+      v.object({
+        invite: v.string(),
+        why: v.picklist(['used', 'expired']),
+        who: v.string(),
+        name: v.string(),
+        state: v.picklist(TURNED_AWAY_STATES),
+      }),
+    ),
+  ),
   /** The mailbox has been on, or the user has declined its offer. */
   isMailboxDecided: v.optional(v.boolean()),
   /** When this app last tried to replace failing relays, milliseconds since 1970. */

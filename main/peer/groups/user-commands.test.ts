@@ -7,13 +7,14 @@ import { openSettingsStore } from './settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 import { FakeNode, ready } from './testing/fake-node.ts';
 
-test("invites for the renderer point to the build's site; those passed between apps are plain", async () => {
+test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const node = new FakeNode();
   node.early = [ready];
+  let site = 'https://a.example';
   const { manager, windowSession } = createGroupFixture(node.open, store, {
-    site: 'https://a.example',
+    site: () => site,
   });
   try {
     await windowSession.startGroup({
@@ -29,6 +30,8 @@ test("invites for the renderer point to the build's site; those passed between a
     const made = await commands?.makeInvite({ uses: 1, until: 0 });
     expect(made).toMatchObject({ ok: true, value: { link } });
     expect(await commands?.inviteForOne()).toBe('lockstep://x');
+    site = 'https://b.example';
+    expect(commands?.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
   } finally {
     await manager.leave();
     store.flush();

@@ -35,8 +35,8 @@ export interface UserCommandsOptions {
   readonly conversation: Conversation;
   /** Group id, hex. */
   readonly group: string;
-  /** URL of the download site; null if this build has none. */
-  readonly site: string | null;
+  /** The URL of the site, which the user may change; null if there is none. */
+  readonly site: () => string | null;
   /** Persists the members whose keys the user has verified. */
   readonly confirmSafetyNumber: (verifiedKeys: readonly PeerKey[]) => void;
 }
@@ -68,9 +68,9 @@ export class UserCommands implements UserCommandHandlers {
       );
   }
 
-  /** Points the link at the download site, so that it also works for people without Lockstep. */
+  /** Points the link at the site, so that it also works for people without Lockstep. */
   #withSiteLink(invite: InviteView): InviteView {
-    const { site } = this.#options;
+    const site = this.#options.site();
     if (site === null || invite.link === null) return invite;
     return { ...invite, link: invitationPageUrl(site, invite.link) };
   }

@@ -5,11 +5,7 @@ import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import {
-  type Admission,
-  admissionTypeOf,
-  encodeAdmission,
-} from '../../../shared/record/membership.ts';
+import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
@@ -32,6 +28,8 @@ import type { MailStore } from './mail-store.ts';
 const INVITES_MAX = 64;
 /** The most watched invites that have ended early. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
+/** An invite's maker watches it this long after its end, to learn who came too late. Relays keep requests no longer. */
+const OWN_WATCH_MS = 14 * 86_400_000;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 /** Other members may be reading a request of this age too, so each waits for its turn. */
@@ -47,7 +45,7 @@ export interface MailAdmitterDeps {
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
   /** A request was refused, because its invite has ended. */
-  readonly onRefused: (admission: Admission) => void;
+  readonly onRefused: (request: JoinRequest) => void;
   /** The request is of a device that is admitted, by this peer or before. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
@@ -87,7 +85,8 @@ export class MailAdmitter {
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
     const wall = wallNow();
     const unexpired = [...(roster?.invites.values() ?? [])].filter(
-      ({ until }) => until === 0 || until > wall - INVITE_GRACE_MS,
+      ({ maker, until }) =>
+        until === 0 || until > wall - (maker === group.self ? OWN_WATCH_MS : INVITE_GRACE_MS),
     );
     const open = unexpired.filter(
       (one) => admitsByMail(one, wall) && roster?.isBacked(one) === true,
@@ -169,7 +168,7 @@ export class MailAdmitter {
           this.#takeGreetings(keys.member, greetings);
           onAdmitted(request, false);
         } else {
-          onRefused(admission);
+          onRefused(request);
         }
         continue;
       }

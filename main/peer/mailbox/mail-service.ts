@@ -206,7 +206,10 @@ export class MailService {
         if (isByThisPeer) ringing.admitted(admission.who, subscription);
       },
       onBanned: () => this.#bans.post(),
-      onRefused: (admission) => this.#refusals.add(admission),
+      onRefused: ({ admission, keys }) => {
+        this.#refusals.add(admission);
+        group.turnedAway.note(admission, keys.member.name);
+      },
     });
     this.#teasers = new TeaserPoster({ ...deps, relays, roster, state });
     this.#signalling = this.#plugSignalling();

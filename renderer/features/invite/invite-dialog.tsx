@@ -6,14 +6,13 @@ import { Check, Copy } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
-import type { PeerId } from '../../../shared/model.ts';
+import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, seedsIn, trustLineFor } from '../../text/invite-link.ts';
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { QrCode } from '../../ui/qr-code.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
@@ -23,7 +22,7 @@ import { JoinByAddress } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
-import { PhoneInvite } from './phone-invite.tsx';
+import { PageCode, SiteCode } from './phone-invite.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -49,7 +48,9 @@ export function InviteDialog(props: {
       {problem !== '' && <p role="alert">{problem}</p>}
       {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress reach={reach} />)}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
-      {!isBusy && (reach !== null || isLoopbackOnly) && <Invitation reach={reach} self={self} />}
+      {!isBusy && (reach !== null || isLoopbackOnly) && (
+        <Invitation reach={reach} self={self} onHere={() => void choose('here')} />
+      )}
       {/* A join code expires when the group is reopened for other computers. */}
       {!isBusy && <JoinByAddress />}
     </Dialog>
@@ -77,15 +78,17 @@ export function Newcomers() {
 
 /** The current invite, its actions, and the other open invites. */
 function Invitation({
+  onHere,
   reach,
   self,
 }: {
   readonly reach: InviteReach | null;
   readonly self: PeerProfile;
+  readonly onHere: () => void;
 }) {
   const { openDialog } = useActions();
-  const invites = useInvites(reach);
-  const { keep, own } = invites;
+  const invites = useInvites();
+  const { keep, make, own } = invites;
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
@@ -96,14 +99,17 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {reach === 'here' && works && <PhoneInvite link={own.link} />}
+      {reach === 'here' && works && <PageCode link={own.link} />}
+      {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} onHere={onHere} />}
       {reach === 'here' && <DiscoverableToggle />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
         </p>
       )}
-      {works && <ShareableInvite reach={reach} invite={own} self={self} onCopy={keep} />}
+      {works && (
+        <ShareableInvite reach={reach} invite={own} self={self} onChange={make} onCopy={keep} />
+      )}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
         <div className="invite-others">
@@ -111,7 +117,6 @@ function Invitation({
             {t.ways.title}
           </button>
         </div>
-        {works && <QrCode text={own.link} />}
       </InviteOptions>
     </>
   );
@@ -134,7 +139,7 @@ export function InviteOptions(props: {
         <button
           type="button"
           className="button button-primary"
-          onClick={() => void make(defaultInviteTerms(reach))}
+          onClick={() => void make(defaultInviteTerms())}
         >
           {t.invite.renew}
         </button>
@@ -143,7 +148,9 @@ export function InviteOptions(props: {
         <summary>{t.invite.more}</summary>
         <div className="invite-more">
           {first}
-          {own !== null && <TermsLine invite={own} onChange={make} />}
+          {own !== null && own.until !== 0 && isMailLink(own.link) && (
+            <p className="field-hint">{t.mailbox.invite.grace}</p>
+          )}
           {invites !== null && invites.length > 0 && (
             <OpenInvites invites={invites} onRevoke={revoke} />
           )}
@@ -159,20 +166,21 @@ function ShareableInvite(props: {
   readonly reach: InviteReach | null;
   readonly invite: OwnInvite;
   readonly self: PeerProfile;
+  readonly onChange: (terms: InviteTerms) => Promise<void>;
   readonly onCopy: () => void;
 }) {
-  const { reach, onCopy, self } = props;
-  const { link, until } = props.invite;
+  const { invite, reach, onChange, onCopy, self } = props;
+  const { link } = invite;
   const isByMail = isMailLink(link);
   const isOffline = reachOf([self.host]) !== 'computer';
   const isLocal = !isByMail && reachOf(seedsIn(link)) === 'computer';
   return (
     <>
       {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
+      <TermsLine invite={invite} onChange={onChange} />
       <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
-        {isByMail && until !== 0 && <p className="field-hint">{t.mailbox.invite.grace}</p>}
         {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle words={t.invite.stayOnline} />}
       </div>
     </>
@@ -214,7 +222,7 @@ function CopyButton(props: {
         {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopied}
       </p>
-      <p className="field-hint">{t.invite.trust}</p>
+      <p className="field-hint">{trustLineFor(link)}</p>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** An invite's use limit and expiry, as a sentence with inline selects. */
 import { useState, type ComponentProps } from 'react';
-import type { InviteTerms } from '../../../shared/model.ts';
+import type { InviteTerms, InviteView } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatSince } from '../../text/dates.ts';
 import { Select } from '../../ui/select.tsx';
@@ -18,12 +18,14 @@ export function describeTerms({ until, uses }: InviteTerms, now: number) {
   };
 }
 
-/** Changing the terms creates a new invite; links already shared keep their terms. */
+/** Shows the room that is left. Changing the terms creates a new invite; links already shared keep their terms. */
 export function TermsLine(props: {
-  readonly invite: InviteTerms;
+  readonly invite: InviteView;
   readonly onChange: (terms: InviteTerms) => Promise<void>;
 }) {
-  const { until, uses } = props.invite;
+  const { until, used } = props.invite;
+  const uses = props.invite.uses === 0 ? 0 : props.invite.uses - used;
+  const isPartlyUsed = uses !== 0 && used > 0;
   const [now] = useState(() => Date.now());
   const change = (part: Partial<InviteTerms>) => void props.onChange({ until, uses, ...part });
   return (
@@ -34,7 +36,9 @@ export function TermsLine(props: {
             label={t.invite.people}
             chosen={uses}
             choices={USES}
-            describe={(each) => describeTerms({ until, uses: each }, now).people}
+            describe={(each) =>
+              isPartlyUsed && each === uses ? t.invite.usesLeft(each) : t.invite.uses(each)
+            }
             onChoose={(chosen) => change({ uses: chosen })}
           />,
           <Choice

@@ -1,5 +1,6 @@
 /** Asks where the invitees are. Once answered, it shows the answer, which a click can change. */
 import { Globe, Wifi } from 'lucide-react';
+import { useState } from 'react';
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -21,6 +22,8 @@ export function LocationQuestion(props: {
 }) {
   const { answer, isBusy, onAnswer } = props;
   const explained = useChat(explainMailbox);
+  // With a stored answer the hints were not shown, so another answer brings its own.
+  const [stored] = useState(answer);
   const hintFor = (place: InviteReach): string =>
     place === 'elsewhere' && props.hasMailbox
       ? `${t.invite.places[place].hint} ${explained}`
@@ -47,7 +50,9 @@ export function LocationQuestion(props: {
           </button>
         ))}
       </div>
-      {answer !== null && <p className="friends-hint">{hintFor(answer)}</p>}
+      {answer !== null && stored !== null && answer !== stored && (
+        <p className="friends-hint">{hintFor(answer)}</p>
+      )}
     </fieldset>
   );
 }

@@ -99,7 +99,7 @@ test('a group’s only member is reminded of the open invite, and can copy it ag
   await screen.findByText(/^Copied. It works only on your Wi-Fi/);
   const [copied] = asked(fake, 'copyText') as readonly { readonly text: string }[];
   expect(copied?.text).toContain(invite.link);
-  expect(copied?.text).toContain('works only while you are on my Wi-Fi');
+  expect(copied?.text).toContain('in my Wi-Fi');
   act(() => fake.emit('status-changed', status()));
   expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
 });

@@ -5,12 +5,13 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isSiteLink, trustLineFor } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { Probing } from '../mailbox/relay-probes.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
+import { TermsLine } from './invite-terms.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
@@ -41,43 +42,51 @@ function MailboxFirst() {
 }
 
 function Invitations() {
-  const invites = useInvites(null);
-  const { keep, own } = invites;
+  const invites = useInvites();
+  const { keep, make, own } = invites;
   return (
     <>
-      {own !== null && <Invitation key={own.link} link={own.link} onShare={keep} />}
+      {own !== null && (
+        <div className="page-invite">
+          <QrCode text={urlOf(own.link)} label={t.phones.code} />
+          <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
+          <TermsLine invite={own} onChange={make} />
+          <ShareButton key={own.link} link={own.link} onShare={keep} />
+        </div>
+      )}
       <InviteOptions of={invites} reach={null} />
     </>
   );
 }
 
-function Invitation({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
-  // On the site the link is the address of the invitation page already.
-  const url = link.startsWith('http') ? link : `${location.origin}${location.pathname}#${link}`;
+/** On the site the link is the address of the invitation page already. */
+function urlOf(link: string): string {
+  return isSiteLink(link) ? link : `${location.origin}${location.pathname}#${link}`;
+}
+
+function ShareButton({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
   // Plain http has no share sheet.
   const canShare = 'share' in navigator;
   const { Icon, isCopied, share } = useShare(canShare);
 
   function passOn(): Promise<void> {
     onShare();
-    return share({ url });
+    return share({ url: urlOf(link) });
   }
 
   return (
-    <div className="page-invite">
-      <QrCode text={url} label={t.phones.code} />
-      <p>{isLanOnlyLink(link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
+    <>
       <button type="button" className="button button-primary" onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
       </button>
       <p className="field-hint" role="status">
         {isCopied === null
-          ? t.invite.trust
+          ? trustLineFor(link)
           : isCopied
             ? t.words.copied
             : t.browser.invite.notCopied}
       </p>
-    </div>
+    </>
   );
 }

@@ -1,29 +1,62 @@
-/** The QR code that opens the page of this app in a phone's browser, with the invite in the URL's fragment. */
+/** How a phone uses an invite: a QR code for the page of this app or for the site, with the invite in the URL's fragment. */
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { reachOf } from '../../text/reach.ts';
-import { seedsIn } from '../../text/invite-link.ts';
+import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
+import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
 
-export function PhoneInvite({ link }: { readonly link: string }) {
+/** For phones in this network. */
+export function PageCode({ link }: { readonly link: string }) {
   const listens = useChat((state) => state.app.capabilities.listens);
-  return listens && reachOf(seedsIn(link)) !== 'computer' ? <PageCode link={link} /> : null;
+  return listens && reachOf(seedsIn(link)) !== 'computer' ? <ServedCode link={link} /> : null;
 }
 
 /** Mounting this component starts the page server. */
-function PageCode({ link }: { readonly link: string }) {
+function ServedCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
-  const large = useId();
   const [page, setPage] = useState<Result<string, PeerError> | null>(null);
   // The link changes with this computer's address, and so does the page's.
   useEffect(() => void servePage().then(setPage), [servePage, link]);
   if (page === null) return null;
   if (!page.ok) return <p className="dialog-note">{page.error.message}</p>;
-  const url = `${page.value}#${link}`;
+  return <PhoneCode url={`${page.value}#${link}`} warning={t.phones.trust} />;
+}
+
+/** For phones elsewhere, which need a site and the mailbox. Without either it says so, and offers what works. */
+export function SiteCode({ link, onHere }: { readonly link: string; readonly onHere: () => void }) {
+  const [isEntering, setEntering] = useState(false);
+  const hasSite = isSiteLink(link);
+  if (hasSite && isMailLink(link)) return <PhoneCode url={link} />;
+  return (
+    <div className="dialog-note phone-limit">
+      <p>{hasSite ? t.phones.withoutMailbox : t.phones.withoutSite}</p>
+      <div className="invite-others">
+        <button type="button" className="button" onClick={onHere}>
+          {t.phones.inviteHere}
+        </button>
+        {!hasSite && (
+          <button
+            type="button"
+            className="button"
+            aria-expanded={isEntering}
+            onClick={() => setEntering(!isEntering)}
+          >
+            {t.phones.enterSite}
+          </button>
+        )}
+      </div>
+      {!hasSite && isEntering && <SiteField />}
+    </div>
+  );
+}
+
+function PhoneCode({ url, warning }: { readonly url: string; readonly warning?: string }) {
+  const large = useId();
   return (
     <section className="phone-invite" aria-label={t.phones.title}>
       <QrCode text={url} label={t.phones.code} />
@@ -34,7 +67,7 @@ function PageCode({ link }: { readonly link: string }) {
           {t.phones.enlarge}
         </button>
       </div>
-      <p className="field-hint">{t.phones.trust}</p>
+      {warning !== undefined && <p className="field-hint">{warning}</p>}
       <div id={large} className="phone-invite-large" popover="auto">
         <QrCode text={url} label={t.phones.largeCode} />
       </div>

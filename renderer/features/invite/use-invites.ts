@@ -1,17 +1,14 @@
 /**
- * The open invites of the selected group. The user's newest is the one to share; the first is created automatically.
+ * The open invites of the selected group, and the one to share: the one that the dialog has made, or else the user's newest
+ * with at least the default limit. If there is none, it is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-/** Default use limit and lifetime (milliseconds) of an invite. */
-const DEFAULT_USES = 10;
+/** Default use limit, which has room for a class, and lifetime (milliseconds) of an invite. */
+const DEFAULT_USES = 50;
 const DEFAULT_LIFETIME_MS = 7 * 86_400_000;
-
-/** The default use limit for people in the same room, who may be a whole class. */
-const DEFAULT_USES_HERE = 50;
 
 /** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };
@@ -21,12 +18,14 @@ export function useOpenInvites() {
   const { getInvites } = useActions();
   // Reload on each status change, which includes joins and new invites.
   const status = useChat((state) => state.status);
+  // The links begin with the site's address.
+  const site = useChat(({ app }) => app.settings.site);
   const [invites, setInvites] = useState<readonly InviteView[] | null>(null);
   const load = useCallback(async () => {
     const found = await getInvites();
     if (found !== null) setInvites(found);
   }, [getInvites]);
-  useEffect(() => void load(), [load, status]);
+  useEffect(() => void load(), [load, site, status]);
   return {
     /** Null while loading. */
     invites,
@@ -35,14 +34,21 @@ export function useOpenInvites() {
   };
 }
 
-export function useInvites(reach: InviteReach | null) {
+export function useInvites() {
   const { makeInvite, revokeInvite } = useActions();
-  const { invites, load, own } = useOpenInvites();
+  const { invites, load } = useOpenInvites();
+  const [madeKey, setMadeKey] = useState<InviteKey | null>(null);
+  const fits = ({ key, uses }: InviteView): boolean =>
+    madeKey === null ? covers(uses, DEFAULT_USES) : key === madeKey;
+  const own = invites?.filter(isOwn).findLast(fits) ?? null;
   const [problem, setProblem] = useState<string | null>(null);
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
-  /** An invite created in this dialog and not copied yet. Changing the terms replaces it. */
-  const unsent = useRef<InviteKey | null>(null);
+  /**
+   * An invite created in this dialog and not copied yet. Narrower terms revoke it. Wider ones don't, since its QR code may
+   * have been scanned.
+   */
+  const unsent = useRef<InviteView | null>(null);
 
   const make = useCallback(
     async (terms: InviteTerms) => {
@@ -52,9 +58,14 @@ export function useInvites(reach: InviteReach | null) {
       setProblem(made.ok ? null : made.error.message);
       if (made.ok) {
         const before = unsent.current;
-        unsent.current = made.value.key;
-        if (before !== null) await revokeInvite({ invite: before });
+        unsent.current = made.value;
+        // In this order the dialog always has an invite to show, and the terms keep the focus.
         await load();
+        setMadeKey(made.value.key);
+        if (before !== null && isNarrower(terms, before)) {
+          await revokeInvite({ invite: before.key });
+          await load();
+        }
       }
       setMaking(false);
     },
@@ -63,8 +74,8 @@ export function useInvites(reach: InviteReach | null) {
 
   const isMissing = invites !== null && own === null;
   useEffect(() => {
-    if (isMissing && !hasMade.current) void make(defaultInviteTerms(reach));
-  }, [reach, isMissing, make]);
+    if (isMissing && !hasMade.current) void make(defaultInviteTerms());
+  }, [isMissing, make]);
 
   return {
     invites,
@@ -74,7 +85,7 @@ export function useInvites(reach: InviteReach | null) {
     problem,
     make,
     revoke: async (invite: InviteKey): Promise<void> => {
-      if (invite === unsent.current) unsent.current = null;
+      if (invite === unsent.current?.key) unsent.current = null;
       const revoked = await revokeInvite({ invite });
       setProblem(revoked.ok ? null : revoked.error.message);
       await load();
@@ -86,11 +97,17 @@ export function useInvites(reach: InviteReach | null) {
   };
 }
 
-export function defaultInviteTerms(reach: InviteReach | null): InviteTerms {
-  return {
-    uses: reach === 'here' ? DEFAULT_USES_HERE : DEFAULT_USES,
-    until: Date.now() + DEFAULT_LIFETIME_MS,
-  };
+export function defaultInviteTerms(): InviteTerms {
+  return { uses: DEFAULT_USES, until: Date.now() + DEFAULT_LIFETIME_MS };
+}
+
+function isNarrower(terms: InviteTerms, other: InviteTerms): boolean {
+  return !covers(terms.uses, other.uses) || !covers(terms.until, other.until);
+}
+
+/** Whether a limit is at least as wide as another; 0 is no limit. */
+function covers(limit: number, other: number): boolean {
+  return limit === 0 || (other !== 0 && limit >= other);
 }
 
 function isOwn(invite: InviteView): invite is OwnInvite {

@@ -142,11 +142,12 @@ test('the address of the download does not hide the link in a pasted invitation'
 
 test('an invitation says where to get the app, or that there is no download, and ends with its link', () => {
   const link = 'lockstep://join?group=aa';
-  expect(invitationWith(link, null)).toMatch(/no download of the app yet.*\n\nlockstep:\S+$/);
+  expect(invitationWith(link, null)).toMatch(/ask me for the app.*\n\nlockstep:\S+$/);
   expect(invitationWith(link, 'https://get.example/')).toMatch(
-    /get the app at https:\/\/get\.example\/ .*\n\nlockstep:\S+$/,
+    /get it at https:\/\/get\.example\/ .*\n\nlockstep:\S+$/,
   );
+  // A phone needs the mailbox.
   expect(invitationWith(`https://get.example/#${link}`, null)).toMatch(
-    /this link.*get the app:\n\nhttps:\S+$/,
+    /on your computer:\n\nhttps:\S+$/,
   );
 });

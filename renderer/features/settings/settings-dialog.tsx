@@ -14,6 +14,7 @@ import { InternetJoinToggle } from '../invite/invite-reach.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
 import { SettingToggle } from './setting-toggle.tsx';
+import { SiteField } from './site-field.tsx';
 import { StayingOnline } from './staying-online.tsx';
 import { DevicesSetting } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
@@ -112,6 +113,7 @@ function Computer() {
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
       <SettingToggle name="nearby" words={t.settings.nearby} hint={t.settings.nearbyHint} />
+      <SiteField />
     </fieldset>
   );
 }

@@ -8,6 +8,7 @@ import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts'
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
+import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { HostGoneNotice } from './host-gone-notice.tsx';
 
@@ -67,6 +68,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
       <HostGoneNotice isHidden={alarm} />
       <LostVoteNotice />
       <ChatInvitation />
+      <TurnedAwayNotice />
       <TurnNotice />
     </>
   );

@@ -4,6 +4,8 @@ import { grammarOf, sentence } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('de');
 
+const into = (group: string): string => (group === '' ? 'in meine Gruppe' : `zu „${group}“`);
+
 export const invite = {
   invite: {
     title: 'Leute einladen',
@@ -34,21 +36,20 @@ export const invite = {
     },
     link: 'Einladungslink',
     copy: 'Einladung kopieren',
-    toSend: (group: string, link: string, isNear: boolean, download: string | null) =>
-      `Du bist ${group === '' ? 'in eine Gruppe' : `zu „${group}“`} in Lockstep eingeladen, einem privaten Gruppenchat. ${isNear ? 'Die Einladung gilt nur, solange du in meinem WLAN oder Netz bist. ' : ''}${
-        /^https?:/.test(link)
-          ? 'Öffne diesen Link auf deinem Computer, dort bekommst du auch die App'
-          : `${download === null ? 'Die App gibt es noch nicht zum Herunterladen: Frag mich danach, wenn sie dir fehlt.' : `Die App bekommst du unter ${download} zum Herunterladen.`} Starte Lockstep auf deinem Computer, und füge dort diese ganze Nachricht ein`
-      }:\n\n${link}`,
+    toOpen: (group, isNear, isForPhones) =>
+      `Komm ${into(group)} in Lockstep, am ${isForPhones ? 'Handy oder ' : ''}Computer${isNear ? ' in meinem WLAN' : ''}:`,
+    toPaste: (group, isNear, download) =>
+      `Füge das am Computer${isNear ? ' in meinem WLAN' : ''} in Lockstep ein, um ${into(group)} zu kommen (${download === null ? 'frag mich nach der App' : `unter ${download} gibt es die App`}):`,
     copied: 'Kopiert. Füge sie in eine Mail oder in einen anderen Chat ein.',
     copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
     notCopied:
       'Das Kopieren hat nicht geklappt. Der Link steht unter „Weitere Möglichkeiten“: Kopiere ihn von Hand.',
-    terms: <Part>(people: Part, time: Part) => sentence`Er gilt für ${people} ${time}`,
+    terms: <Part>(people: Part, time: Part) => sentence`Für ${people}, ${time}`,
     people: 'Für wie viele',
     time: 'Wie lange',
     uses: (people: number) =>
       people === 0 ? 'alle' : people === 1 ? 'eine Person' : `${count(people)} Leute`,
+    usesLeft: (people) => (people === 1 ? 'noch eine Person' : `noch ${count(people)} Leute`),
     until: (day: string) => `bis ${day}`,
     forEver: 'für immer',
     renew: 'Neuen Link erstellen',
@@ -80,6 +81,21 @@ export const invite = {
     notCopiedHere:
       'Das Kopieren hat nicht geklappt. Klick auf „Einladen“, dann siehst du den Link.',
     takeBack: 'Zurücknehmen',
+    turnedAway: {
+      who: (names, others) => and(others === 0 ? names : [...names, `${count(others)} weitere`]),
+      used: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist voll.`,
+      expired: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist abgelaufen.`,
+      makeRoom: 'Platz schaffen',
+      copied: (who) => `Eine neue Einladung ist kopiert. Schick sie an ${who}.`,
+    },
+    site: {
+      label: 'Lockstep-Website für Einladungen',
+      hint: 'Handys öffnen deine Einladungen dort, also gib nur eine ein, der du vertraust. Leer: die der App, falls sie eine hat.',
+      wrong: 'Gib eine Adresse wie https://chat.example ein.',
+      save: 'Speichern',
+    },
   },
 
   phones: {
@@ -87,7 +103,12 @@ export const invite = {
     code: 'QR-Code für Handys',
     enlarge: 'Vergrößern',
     largeCode: 'Vergrößerter QR-Code',
-    scan: 'Einfach die Kamera auf diesen Code richten. Niemand muss etwas installieren.',
+    scan: 'Einfach scannen, nichts installieren.',
+    withoutSite:
+      'Handys können nur in diesem WLAN beitreten. Von woanders brauchen sie eine Lockstep-Website, und diese App hat keine.',
+    withoutMailbox: 'Handys können nur in diesem WLAN beitreten, solange der Briefkasten aus ist.',
+    inviteHere: 'Handys hier einladen',
+    enterSite: 'Website eingeben',
     trust:
       'Die Seite kommt unverschlüsselt von diesem Computer: Du oder jemand, der dieses Netz manipuliert, könnte mitlesen und im Namen der Person schreiben.',
     portInUse: (port) =>
@@ -120,7 +141,7 @@ export const invite = {
     code: 'Code',
     making: 'Der Code wird erstellt …',
     terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
-      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${time} Minuten, solange du online bist.`,
+      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${time} Minuten.`,
     used: (name: string) => `${name} ist mit diesem Code beigetreten.`,
     over: 'Dieser Code ist abgelaufen.',
     another: 'Neuen Code erstellen',

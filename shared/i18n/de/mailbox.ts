@@ -106,8 +106,9 @@ export const mailbox = {
     invite: {
       nobodyYet:
         'Noch ist niemand sonst dabei. Lade die anderen ein: Ihr müsst nicht gleichzeitig online sein.',
-      anyTime:
-        'Ihr müsst nicht gleichzeitig online sein. Die Anfrage wartet im Briefkasten, und das nächste Mitglied, das Lockstep öffnet, lässt sie herein.',
+      anyTime: 'Ihr müsst nicht gleichzeitig online sein.',
+      trust:
+        'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',
       privacy:

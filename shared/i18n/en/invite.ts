@@ -3,6 +3,8 @@ import { grammarOf, sentence } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('en-GB');
 
+const named = (group: string): string => (group === '' ? 'my group' : `“${group}”`);
+
 export const invite = {
   invite: {
     title: 'Invite people',
@@ -33,25 +35,23 @@ export const invite = {
     },
     link: 'Invite link',
     copy: 'Copy invitation',
-    /**
-     * The invitation message. The link comes last, so that no following word can become part of it. The invitation
-     * page has the downloads; for another link, `download` is the page that has them, if there is one.
-     */
-    toSend: (group: string, link: string, isNear: boolean, download: string | null) =>
-      `You are invited to ${group === '' ? 'a group' : `“${group}”`} in Lockstep, a private group chat. ${isNear ? 'The invitation works only while you are on my Wi-Fi or network. ' : ''}${
-        /^https?:/.test(link)
-          ? 'Open this link on your computer, where you can also get the app'
-          : `${download === null ? 'There is no download of the app yet, so ask me for it if you don’t have it.' : `You can get the app at ${download} if you don’t have it.`} Start Lockstep on your computer, and paste this whole message there`
-      }:\n\n${link}`,
+    /** The sentence before a link to the site, which has the downloads. */
+    toOpen: (group: string, isNear: boolean, isForPhones: boolean) =>
+      `Join ${named(group)} in Lockstep, on your ${isForPhones ? 'phone or ' : ''}computer${isNear ? ' in my Wi-Fi' : ''}:`,
+    /** The sentence before another link. `download` is the page that has the app, if there is one. */
+    toPaste: (group: string, isNear: boolean, download: string | null) =>
+      `To join ${named(group)}, paste this into Lockstep on your computer${isNear ? ' in my Wi-Fi' : ''} (${download === null ? 'ask me for the app' : `get it at ${download} first`}):`,
     copied: 'Copied. Paste it into an email or another chat.',
     copiedNear: 'Copied. It works only on your Wi-Fi or network.',
     notCopied: 'It could not be copied. The link is under “More options”: copy it by hand.',
-    /** “It is for 10 people, until 25 December.” Both parts can be chosen. */
-    terms: <Part>(people: Part, time: Part) => sentence`It is for ${people} ${time}`,
+    /** “For 50 people, until 25 December.” Both parts can be chosen. */
+    terms: <Part>(people: Part, time: Part) => sentence`For ${people}, ${time}`,
     people: 'How many people',
     time: 'For how long',
     uses: (people: number) =>
       people === 0 ? 'everybody' : people === 1 ? 'one person' : `${count(people)} people`,
+    usesLeft: (people: number) =>
+      people === 1 ? 'one more person' : `${count(people)} more people`,
     until: (day: string) => `until ${day}`,
     forEver: 'for ever',
     renew: 'Make a new link',
@@ -84,6 +84,21 @@ export const invite = {
     copyAgain: 'Copy it again',
     notCopiedHere: 'It could not be copied. Press “Invite” to see the link.',
     takeBack: 'Take back',
+    turnedAway: {
+      who: (names: readonly string[], others: number) =>
+        and(others === 0 ? names : [...names, `${count(others)} more`]),
+      used: (who: string, _people: number) => `${who} could not join: your invitation is full.`,
+      expired: (who: string, _people: number) =>
+        `${who} could not join: your invitation has ended.`,
+      makeRoom: 'Make room',
+      copied: (who: string) => `A new invitation is copied. Send it to ${who}.`,
+    },
+    site: {
+      label: 'Lockstep website for invitations',
+      hint: 'Phones open your invitations there, so enter only one that you trust. Empty: the app’s own, if it has one.',
+      wrong: 'Enter an address like https://chat.example.',
+      save: 'Save',
+    },
   },
 
   /** Phones that open the page of a member's app. */
@@ -92,7 +107,12 @@ export const invite = {
     code: 'QR code for phones',
     enlarge: 'Enlarge',
     largeCode: 'Enlarged QR code',
-    scan: 'Point the camera at this code. Nothing needs to be installed.',
+    scan: 'Scan it. Nothing to install.',
+    withoutSite:
+      'Phones can join in this Wi-Fi only. From elsewhere they need a Lockstep website, and this app has none.',
+    withoutMailbox: 'Phones can join in this Wi-Fi only, while the mailbox is off.',
+    inviteHere: 'Invite phones here',
+    enterSite: 'Enter a website',
     trust:
       'The page comes from this computer, unencrypted: you, or anybody who tampers with this network, could read along and write in that person’s name.',
     portInUse: (port: number) =>
@@ -127,7 +147,7 @@ export const invite = {
     code: 'Code',
     making: 'Making a code…',
     terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
-      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${time} more minutes, while you are online.`,
+      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${time} more minutes.`,
     used: (name: string) => `${name} has joined with this code.`,
     over: 'The time of this code is over.',
     another: 'Make a new code',

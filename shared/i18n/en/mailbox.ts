@@ -107,8 +107,9 @@ export const mailbox = {
     },
     invite: {
       nobodyYet: 'Nobody else is in it yet. Invite the others: you need not be online together.',
-      anyTime:
-        'You need not be online together. Their request waits in the mailbox, and the next member who opens Lockstep lets them in.',
+      anyTime: 'You need not be online together.',
+      trust:
+        'Whoever has the link sees the description and the pins, and can join and read everything.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
       privacy:

@@ -262,7 +262,7 @@ export class BrowserHost {
       store,
       log,
       notifier,
-      site,
+      site: () => site,
       forgetInvite,
       relaySupply,
     });
@@ -271,7 +271,7 @@ export class BrowserHost {
       store,
       openPeerHandle,
       log,
-      site,
+      site: () => site,
       notifier,
       pages: null,
       ...describeBrowser(navigator.userAgent),

@@ -23,7 +23,7 @@ export interface DeviceOptions {
   /** This device's name until the user chooses one. */
   readonly defaultName: string;
   /** The site that has the browser peer; null if there is none. In a browser, the site that it was loaded from. */
-  readonly site: string | null;
+  readonly site: () => string | null;
   /** The interface that new peers listen on; all if left out. */
   readonly host?: string;
   /** Serves the page for phones to a group, and resolves with its URL. A browser can't. */

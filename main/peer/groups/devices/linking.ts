@@ -36,7 +36,7 @@ export interface LinkingDeps extends DeviceOptions {
 
 /** A new id, so that a device that was retired can be linked again. */
 export function newSelf({ kind, site }: Pick<DeviceOptions, 'kind' | 'site'>, name: string): Self {
-  const isOnSite = kind !== 'computer' && site !== null;
+  const isOnSite = kind !== 'computer' && site() !== null;
   const { id, secret } = createDeviceKey();
   return { secret, self: { id, name, kind, ...(isOnSite && { isOnSite }) } };
 }
@@ -192,7 +192,8 @@ export class Linking {
   }
 
   async #prefixFor(route: LinkRoute): Promise<Result<string, PeerError>> {
-    const { servePage, site } = this.#deps;
+    const { servePage } = this.#deps;
+    const site = this.#deps.site();
     if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
     if (route !== 'wifi' || servePage === undefined) return ok('');
     if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);

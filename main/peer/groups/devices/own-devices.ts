@@ -207,7 +207,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
       .list()
       .filter((group) => group.status !== null && !group.hasMembershipEnded);
     const mailed = open.filter(({ status }) => status?.mailbox?.state === 'on');
-    const onSite: LinkRoute[] = site !== null && mailed.length > 0 ? ['site'] : [];
+    const onSite: LinkRoute[] = site() !== null && mailed.length > 0 ? ['site'] : [];
     if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
     const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
     const forPhone =

@@ -10,7 +10,7 @@ test('the app lists an invite during its grace, without a link to share', () => 
   }));
   const listed = (mailbox?: object) => {
     const peer = { status: () => ({ mailbox }), last: { membership: { invites: () => invites } } };
-    return new UserCommands({ peer, site: null }).getInvites();
+    return new UserCommands({ peer, site: () => null }).getInvites();
   };
   expect(listed({ state: 'on' })).toEqual([{ ...invites[0], link: null }]);
   expect(listed()).toEqual([]);

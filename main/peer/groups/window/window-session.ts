@@ -71,7 +71,7 @@ export interface WindowSessionOptions {
   /** Defaults to the desktop app's capabilities. */
   readonly capabilities?: Capabilities;
   /** See `AppView.download`. */
-  readonly download?: string | null;
+  readonly download?: () => string | null;
   /** See `AppView.isTile`. */
   readonly isTile?: boolean;
   /** Form values from the command line. */
@@ -155,7 +155,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { store, manager, discovery, download = null } = this.#options;
+    const { store, manager, discovery } = this.#options;
+    const download = this.#options.download?.() ?? null;
     const damage = store.damage.warnings.map(warningText);
     return {
       groups: manager

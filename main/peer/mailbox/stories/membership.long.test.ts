@@ -48,6 +48,16 @@ test('an invite admits by mail once and during its grace, and the others learn t
   letPass(4 * DAY_MS);
   peer = await ada.startAndRead();
   await until(() => expect(namesAt(peer)).toContain('In grace'));
+  // The inviter is told who came too late, but not who has a link that she took back.
+  await until(() => {
+    const turnedAway = peer.status().turnedAway?.map(({ name, why }) => `${name}: ${why}`);
+    expect(turnedAway?.toSorted()).toEqual([
+      'Fourth: used',
+      'Past: expired',
+      'Second: used',
+      'Third: used',
+    ]);
+  });
   await quit(peer);
   peer = await ada.startAndRead();
   expect(namesAt(peer).toSorted()).toEqual(['Ada', 'First', 'In grace']);

@@ -32,6 +32,7 @@ function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
     isCatchingUp: () => now.isCatchingUp,
     isRefused: () => false,
     writeRecord: () => Promise.resolve(false),
+    onRefused: () => undefined,
   });
   return Object.assign(door, { roster });
 }

@@ -78,6 +78,8 @@ export interface AdmissionDeps {
   readonly isRefused: (peer: ConnectedPeer) => boolean;
   /** Writes a record; resolves once it is durable, with false if it was refused. */
   readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
+  /** A joining peer was refused on its connection; `name` is from its HELLO. */
+  readonly onRefused: (admission: Admission, name: string) => void;
 }
 
 /** A join code made by this peer, and the invite derived from it. */
@@ -395,11 +397,15 @@ export class AdmissionControl {
 
   async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
     const who = remote.peer.key;
+    const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
+      this.#deps.onRefused(refused, remote.peer.name);
+      return this.#refusalFor(problem, refused);
+    };
     // Another member may just have admitted it.
     if (!this.#roster.isMember(who)) {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
-      if (problem !== null) return this.#refusalFor(problem, admission);
+      if (problem !== null) return refuse(problem, admission);
       if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
       if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
@@ -407,7 +413,7 @@ export class AdmissionControl {
     await this.#decision(who);
     if (this.#roster.isFinalMember(who)) return null;
     const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
-    return problem === null || admission === null ? WAIT : this.#refusalFor(problem, admission);
+    return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
 
   /** A learner's record must follow its admission at once: see `LearnerDirectory`. */

@@ -37,6 +37,7 @@ import type { CoreRunner } from '../runtime/core-runner.ts';
 import { AdmissionControl, NO_BROWSERS, type ReadonlyRoster } from './admission.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
+import { TurnedAwayLog } from './turned-away-log.ts';
 
 export interface GroupStateDeps {
   readonly core: CoreRunner;
@@ -48,6 +49,7 @@ export interface GroupStateDeps {
   readonly metadata: MetadataStore;
   readonly outbox: Outbox;
   readonly store: LogStore;
+  readonly onTurnedAway: () => void;
 }
 
 const OUTDATED_MAX = 1_000;
@@ -64,6 +66,11 @@ export class GroupState {
     (message) => this.isSigned(message),
     () => this.roster,
   );
+  readonly turnedAway = new TurnedAwayLog({
+    roster: () => this.roster,
+    isSelf: (key) => this.isSelf(key),
+    onChange: () => this.#deps.onTurnedAway(),
+  });
   readonly #deps: GroupStateDeps;
   #current: Group | null = null;
   #roster: Roster | undefined;
@@ -215,6 +222,7 @@ export class GroupState {
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => this.refusalFor(peer) !== null,
       writeRecord: (type, content) => outbox.sendSilently(type, content),
+      onRefused: (admission, name) => this.turnedAway.note(admission, name),
     });
   }
 

@@ -57,6 +57,7 @@ export class StatusReporter {
       ...(members.topics.length > 0 && { topics: members.topics }),
       ...(direct && founder && { direct: { founder, to: direct.name } }),
       ...(group.learners.areForbidden && { browsersForbidden: true }),
+      ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
       anywhere: network.reachability,
       ...this.#mailbox(),
       farLinks: network.connections?.indirectConnections() ?? [],

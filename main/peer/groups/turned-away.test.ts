@@ -1,0 +1,36 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { openSettingsStore } from './settings-store.ts';
+import { FakeNode, ready } from './testing/fake-node.ts';
+import { createGroupFixture } from './testing/group-fixture.ts';
+
+test('people who were turned away are stored at once, and shown until they are dismissed', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-turned-away-'));
+  const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
+  const [store, node] = [open(), new FakeNode()];
+  node.early = [ready];
+  const { manager, windowSession } = createGroupFixture(node.open, store);
+  try {
+    const profile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
+    await windowSession.startGroup({ ...profile, groupName: 'Lab' });
+    const group = manager.get(windowSession.selected);
+    const report = (...names: string[]) => {
+      const turnedAway = names.map((name) => ({ invite: 'a', why: 'used', who: name, name }));
+      node.tell({ kind: 'status', status: { ...node.status(0), turnedAway } });
+      return group.card().turnedAway?.map(({ name }) => name);
+    };
+    expect(report('Ben')).toEqual(['Ben']);
+    expect(open().group(group.ref).turnedAway).toMatchObject([{ name: 'Ben', state: 'new' }]);
+    group.dismissTurnedAway({ state: 'answered' });
+    expect(report('Ben', 'Cleo')).toEqual(['Cleo']);
+    group.dismissTurnedAway({ state: 'muted' });
+    expect(report('Ben', 'Cleo', 'Dan')).toBeUndefined();
+  } finally {
+    await manager.leave();
+    store.flush();
+    rmSync(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,102 @@
+/** Inviting phones: what the dialog offers with and without a site, and the notice about people who were turned away. */
+import { act, cleanup, screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { afterEach, expect, test } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { appView, groupCard, inviteView, status } from '../../testing/samples.ts';
+
+const byMail = `${inviteView().link}&name=Choir&relay=a.example`;
+const onSite = `https://chat.example/join/#${byMail}`;
+
+afterEach(cleanup);
+
+const asked = (fake, request: string) => fake.requests.filter(({ name }) => name === request);
+const press = async (name: string) => userEvent.click(await screen.findByRole('button', { name }));
+
+async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
+  const fake = createFakeBridge({ invites: [inviteView(invite)] });
+  fake.answers.snapshot = { ...fake.answers.snapshot, status: status({ anywhere: 'on' }) };
+  renderApp(fake);
+  await press(t.header.invite);
+  return fake;
+}
+
+test('with a site, the QR code and the limit are in sight, and the invitation is one sentence', async () => {
+  const fake = await inviteElsewhere({ link: onSite });
+  const code = await screen.findByRole('img', { name: t.phones.code });
+  const limit = screen.getByRole('combobox', { name: t.invite.people });
+  expect([code.closest('details'), limit.closest('details')]).toEqual([null, null]);
+  expect(limit.textContent).toBe('50 people');
+  screen.getByText(t.mailbox.invite.trust);
+  await press(t.invite.copy);
+  expect(asked(fake, 'copyText')).toMatchObject([
+    { args: { text: `Join “Choir” in Lockstep, on your phone or computer:\n\n${onSite}` } },
+  ]);
+  expect(asked(fake, 'makeInvite')).toEqual([]);
+});
+
+test('an open invitation for fewer people is neither reused nor revoked', async () => {
+  const fake = await inviteElsewhere({ key: keyOf(9), link: onSite, uses: 10 });
+  await waitFor(() => expect(fake.answers.invites).toMatchObject([{ uses: 10 }, { uses: 50 }]));
+});
+
+test('a partly used invitation says how much room is left', async () => {
+  await inviteElsewhere({ link: onSite, used: 47 });
+  const limit = await screen.findByRole('combobox', { name: t.invite.people });
+  expect(limit.textContent).toBe('3 more people');
+});
+
+test('without a site, the dialog says so and takes the address of one', async () => {
+  const fake = await inviteElsewhere({ link: byMail });
+  await screen.findByText(t.phones.withoutSite);
+  expect(screen.queryByRole('img', { name: t.phones.code })).toBeNull();
+  await press(t.phones.enterSite);
+  const field = screen.getByLabelText(t.invite.site.label);
+  await userEvent.type(field, 'http://chat.example{Enter}');
+  screen.getByText(t.invite.site.wrong);
+  expect(asked(fake, 'saveSettings')).toEqual([]);
+  fake.answers.invites = [inviteView({ link: onSite })];
+  await userEvent.clear(field);
+  await userEvent.type(field, 'https://chat.example/{Enter}');
+  expect(asked(fake, 'saveSettings')).toMatchObject([{ args: { site: 'https://chat.example' } }]);
+  await screen.findByRole('img', { name: t.phones.code });
+});
+
+test('without a site, one click invites the phones in this Wi-Fi', async () => {
+  const fake = await inviteElsewhere({ link: byMail });
+  await press(t.phones.inviteHere);
+  expect(asked(fake, 'setInviteReach')).toMatchObject([{ args: { friends: 'here' } }]);
+});
+
+function withTurnedAway() {
+  const turnedAway = [
+    { invite: keyOf(50), why: 'used', who: keyOf(11), name: 'Kim' },
+    // A member by now.
+    { invite: keyOf(50), why: 'used', who: keyOf(2), name: 'Ben' },
+  ] as const;
+  const fake = createFakeBridge({ app: appView({ groups: [groupCard({ turnedAway })] }) });
+  renderApp(fake);
+  return fake;
+}
+
+test('“Make room” copies a new invitation, and says to whom to send it', async () => {
+  const fake = withTurnedAway();
+  await screen.findByText('Kim could not join: your invitation is full.');
+  await press(t.invite.turnedAway.makeRoom);
+  await screen.findByText(t.invite.turnedAway.copied('Kim'));
+  expect(asked(fake, 'makeInvite')).toMatchObject([{ args: { uses: 50 } }]);
+  expect(asked(fake, 'copyText')).toHaveLength(1);
+  await press(t.header.dismiss);
+  expect(asked(fake, 'dismissTurnedAway')).toMatchObject([{ args: { state: 'answered' } }]);
+});
+
+test('dismissing the notice mutes the invitation', async () => {
+  const fake = withTurnedAway();
+  await press(t.header.dismiss);
+  expect(asked(fake, 'dismissTurnedAway')).toMatchObject([{ args: { state: 'muted' } }]);
+  await act(async () => fake.change(appView()));
+  expect(screen.queryByText(/could not join/)).toBeNull();
+});

@@ -1,0 +1,78 @@
+/** Tells the inviter who could not join with an own invite, and makes a new one for them. */
+import { UserX } from 'lucide-react';
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { TurnedAway } from '../../../shared/invites/turned-away.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { invitationWith } from '../../text/invite-link.ts';
+import { DismissButton } from '../../ui/icon-button.tsx';
+import { defaultInviteTerms } from './use-invites.ts';
+
+const NAMES_MAX = 3;
+
+/** Whether {@link TurnedAwayNotice} shows anything. */
+export function hasTurnedAway(state: ChatState): boolean {
+  return stillOutside(state).length > 0;
+}
+
+/** Leaves out those who have got in with another invite since. */
+function stillOutside({ app, status }: Pick<ChatState, 'app' | 'status'>): readonly TurnedAway[] {
+  if (status === null || !canSendToGroup(status)) return [];
+  const turnedAway = selectedGroup(app)?.turnedAway ?? [];
+  return turnedAway.filter(({ who }) => status.members.every(({ key }) => key !== who));
+}
+
+export function TurnedAwayNotice() {
+  const group = useChat(({ app }) => app.selected);
+  return useChat(hasTurnedAway) ? <Notice key={group} /> : null;
+}
+
+function Notice() {
+  const { copyText, dismissTurnedAway, makeInvite, openDialog } = useActions();
+  const app = useChat((state) => state.app);
+  const status = useChat((state) => state.status);
+  const [step, setStep] = useState<'asking' | 'making' | 'copied'>('asking');
+  const people = stillOutside({ app, status });
+  const names = people
+    .slice(0, NAMES_MAX)
+    .map(({ name }) => sanitizeLine(name) || t.words.somebody);
+  const words = t.invite.turnedAway;
+  const who = words.who(names, people.length - names.length);
+
+  async function makeRoom(): Promise<void> {
+    setStep('making');
+    const made = await makeInvite(defaultInviteTerms());
+    // A browser's dialog completes the link, and may copy only right after a tap.
+    const link = made.ok && app.capabilities.listens ? made.value.link : null;
+    const text = link === null ? null : invitationWith(link, app.download ?? null);
+    const isCopied = text !== null && (await copyText({ text }));
+    setStep(isCopied ? 'copied' : 'asking');
+    if (isCopied) return;
+    if (made.ok) void dismissTurnedAway({ state: 'answered' });
+    openDialog({ kind: 'invite' });
+  }
+
+  const why = people.every((one) => one.why === 'expired') ? 'expired' : 'used';
+  return (
+    <div className="notice" role="status">
+      <UserX size={16} aria-hidden />
+      <p>{step === 'copied' ? words.copied(who) : words[why](who, people.length)}</p>
+      {step !== 'copied' && (
+        <button
+          type="button"
+          className="button"
+          disabled={step === 'making'}
+          onClick={() => void makeRoom()}
+        >
+          {words.makeRoom}
+        </button>
+      )}
+      <DismissButton
+        onClick={() => void dismissTurnedAway({ state: step === 'copied' ? 'answered' : 'muted' })}
+      />
+    </div>
+  );
+}

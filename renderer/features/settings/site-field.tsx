@@ -1,0 +1,45 @@
+/** The setting for the site to which invitations lead. A half-typed address is another one, so it needs “Save”. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { parseSite } from '../../../shared/invites/site.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { Field } from '../../ui/field.tsx';
+import './site-field.css';
+
+export function SiteField() {
+  const { chooseSettings } = useActions();
+  const { site = '', ...others } = useChat(({ app }) => app.settings);
+  const [typed, setTyped] = useState(site);
+  const [isWrong, setWrong] = useState(false);
+
+  function save(): void {
+    const parsed = typed.trim() === '' ? '' : parseSite(typed);
+    setWrong(parsed === null);
+    if (parsed === null) return;
+    setTyped(parsed);
+    chooseSettings(parsed === '' ? others : { ...others, site: parsed });
+  }
+
+  return (
+    <form
+      className="site-field"
+      onSubmit={(event) => {
+        event.preventDefault();
+        save();
+      }}
+    >
+      <Field
+        label={t.invite.site.label}
+        hint={t.invite.site.hint}
+        error={isWrong && t.invite.site.wrong}
+        value={typed}
+        onChange={setTyped}
+      />
+      {(typed !== site || isWrong) && (
+        <button type="submit" className="button">
+          {t.invite.site.save}
+        </button>
+      )}
+    </form>
+  );
+}

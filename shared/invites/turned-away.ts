@@ -1,0 +1,52 @@
+/** The people whom one of the user's invites has turned away, and what the user has done about them. */
+import type { InviteKey, PeerKey } from '../model.ts';
+
+/** A joining peer that was refused, because its invite was used up or had expired. */
+export interface TurnedAway {
+  readonly invite: InviteKey;
+  readonly why: 'used' | 'expired';
+  readonly who: PeerKey;
+  /** Chosen by the joining peer, and authenticated by its key. Untrusted text. */
+  readonly name: string;
+}
+
+/** `answered`: the user has made a new invite for this peer. `muted`: its invite is never reported again. */
+export const TURNED_AWAY_STATES = ['new', 'answered', 'muted'] as const;
+
+export interface StoredTurnedAway extends TurnedAway {
+  readonly state: (typeof TURNED_AWAY_STATES)[number];
+}
+
+/** Any holder of an old link can make up peers, so an invite is reported for only this many. */
+export const TURNED_AWAY_PER_INVITE_MAX = 30;
+
+/** The invites that are remembered, the latest ones. */
+const INVITES_MAX = 8;
+
+/** Whether a list lacks this peer, and has room for it. */
+export function isWorthAdding(
+  list: readonly TurnedAway[],
+  { invite, who }: Pick<TurnedAway, 'invite' | 'who'>,
+): boolean {
+  const same = list.filter((one) => one.invite === invite);
+  return same.length < TURNED_AWAY_PER_INVITE_MAX && same.every((one) => one.who !== who);
+}
+
+/** Leaves out all but the latest invites. */
+export function ofLatestInvites<One extends TurnedAway>(list: readonly One[]): readonly One[] {
+  const latest = [...new Set(list.map(({ invite }) => invite))].slice(-INVITES_MAX);
+  return list.filter(({ invite }) => latest.includes(invite));
+}
+
+/** Adds the refusals that a peer reports to the stored ones. Returns `stored` itself if none is new. */
+export function withTurnedAway(
+  stored: readonly StoredTurnedAway[],
+  reported: readonly TurnedAway[],
+): readonly StoredTurnedAway[] {
+  const all = [...stored];
+  for (const one of reported) {
+    const isMuted = all.some(({ invite, state }) => invite === one.invite && state === 'muted');
+    if (!isMuted && isWorthAdding(all, one)) all.push({ ...one, state: 'new' });
+  }
+  return all.length === stored.length ? stored : ofLatestInvites(all);
+}
