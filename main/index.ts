@@ -308,7 +308,7 @@ function openGroups(
     inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
     asked: (group, name) =>
       notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void windowSession.enterAs(link, name),
+    invited: (link, name) => void windowSession.startScreen.enterAs(link, name),
     changed: () => manager.changed(),
   });
   const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);

@@ -144,7 +144,7 @@ async function untilShown(part: object): Promise<void> {
 
 async function openGroup(): Promise<GroupRef> {
   const before = node.opened.length;
-  const started = windowSession.startGroup(beginning);
+  const started = windowSession.startScreen.startGroup(beginning);
   await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
   node.tell(ready);
   expect(await started).toEqual(ok(null));
@@ -165,7 +165,7 @@ describe('starting', () => {
 
   test('a group that fails to start leaves no folder, and the error names the field', async () => {
     node.refusal = 'PORT_IN_USE';
-    const refused = await windowSession.startGroup(beginning);
+    const refused = await windowSession.startScreen.startGroup(beginning);
     expect(refused).toMatchObject({ error: { field: 'port' } });
     expect(existsSync(node.options?.data ?? '')).toBe(false);
     expect(windowSession.view().groups).toEqual([]);
@@ -177,7 +177,7 @@ describe('starting', () => {
     const { port } = windowSession.view().start.proposed;
     node.early = [ready];
     node.taken = port;
-    expect(await windowSession.startGroup({ ...beginning, port })).toEqual(ok(null));
+    expect(await windowSession.startScreen.startGroup({ ...beginning, port })).toEqual(ok(null));
     expect(node.opened.map((options) => options.port)).toEqual([port, 0]);
     expect(shown()).toMatchObject({ kind: 'open' });
   });
@@ -188,7 +188,7 @@ describe('starting', () => {
       const starting = gate();
       node.started = starting.passed;
       node.refusal = refusal;
-      const joining = windowSession.joinGroup(form);
+      const joining = windowSession.startScreen.joinGroup(form);
       await vi.waitFor(() => expect(node.opened).toHaveLength(1));
       const leaving = manager.leave();
       starting.open();
@@ -196,7 +196,7 @@ describe('starting', () => {
       expect(phases()).toEqual([]);
       expect(node.closed).toBe(refusal === null ? 1 : 0);
       expect(existsSync(node.options?.data ?? '')).toBe(false);
-      expect(await windowSession.startGroup(beginning)).toMatchObject({
+      expect(await windowSession.startScreen.startGroup(beginning)).toMatchObject({
         error: { code: 'NOT_READY' },
       });
       expect(node.opened).toHaveLength(1);
@@ -382,7 +382,7 @@ describe('a clock skew warning', () => {
   });
 
   test('is shown after admission even if it was raised while joining', async () => {
-    await windowSession.joinGroup(form);
+    await windowSession.startScreen.joinGroup(form);
     node.tell({ kind: 'error', error });
     node.tell(ready);
     await untilShown({ kind: 'open' });
@@ -409,7 +409,7 @@ describe('joining', () => {
   const noAnswer = { code: 'UNREACHABLE', message: 'for the log', fatal: false } as const;
 
   test('reports an unreachable address, keeps retrying, and opens when it answers', async () => {
-    expect(await windowSession.joinGroup(form)).toEqual(ok(null));
+    expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
     const error = { ...noAnswer, about: 'home:6001' };
     node.tell({ kind: 'error', error });
@@ -429,7 +429,7 @@ describe('joining', () => {
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-      await windowSession.enterAs(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      await windowSession.startScreen.enterAs(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(node.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
@@ -439,7 +439,7 @@ describe('joining', () => {
     const group = new Uint8Array(16).fill(1);
     const to = { group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
-    await windowSession.joinGroup({ ...form, seed: '', invite });
+    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
     const card = { name: 'Old friends', group: '01'.repeat(16), trouble: null };
     expect(windowSession.view().groups).toMatchObject([card]);
   });
@@ -447,7 +447,7 @@ describe('joining', () => {
   test('shows the inviter, and notifies on admission', async () => {
     const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
-    await windowSession.joinGroup({ ...form, seed: '', invite });
+    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
@@ -474,7 +474,7 @@ describe('joining', () => {
   test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
     node.early = [{ kind: 'error', error }];
-    expect(await windowSession.joinGroup(form)).toEqual(ok(null));
+    expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
       notice: 'home:6001 does not answer; still trying.',
@@ -482,7 +482,7 @@ describe('joining', () => {
   });
 
   test('reports the most promising of several unreachable addresses', async () => {
-    await windowSession.joinGroup(form);
+    await windowSession.startScreen.joinGroup(form);
     const lead = (about: string, deadEnd: JoinFailureCause): void =>
       node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
     lead('10.0.0.2:6001', 'itself');
@@ -499,7 +499,7 @@ describe('joining', () => {
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
-    await windowSession.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', deadEnd: 'itself' } as const;
     node.tell({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
@@ -509,15 +509,17 @@ describe('joining', () => {
     node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
-    expect(await windowSession.joinGroup(form)).toMatchObject({ error: { code: 'NOT_INVITED' } });
+    expect(await windowSession.startScreen.joinGroup(form)).toMatchObject({
+      error: { code: 'NOT_INVITED' },
+    });
     expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
     expect(node.closed).toBe(1);
     expect(existsSync(node.options?.data ?? '')).toBe(false);
   });
 
   test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
-    await windowSession.joinGroup(form);
-    await windowSession.cancelJoin({ group: selected() });
+    await windowSession.startScreen.joinGroup(form);
+    await windowSession.startScreen.cancelJoin({ group: selected() });
     await untilShown({ kind: 'start', error: null, proposed: ada });
     expect(node.closed).toBe(1);
     expect(existsSync(node.options?.data ?? '')).toBe(false);
@@ -539,7 +541,7 @@ describe('joining', () => {
   }
 
   test('resumes at the next start, and its record is removed once the group opens', async () => {
-    await windowSession.joinGroup({ ...form, id: null, code: 'K7QF' });
+    await windowSession.startScreen.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
@@ -554,15 +556,15 @@ describe('joining', () => {
   });
 
   test('resumes even if its port is in use by then', async () => {
-    await windowSession.joinGroup(form);
+    await windowSession.startScreen.joinGroup(form);
     node.taken = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
-    await windowSession.joinGroup(form);
-    if (how === 'cancelled') await windowSession.cancelJoin({ group: selected() });
+    await windowSession.startScreen.joinGroup(form);
+    if (how === 'cancelled') await windowSession.startScreen.cancelJoin({ group: selected() });
     else node.fail('INVITE_USED');
     await restart();
     expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
@@ -587,7 +589,7 @@ describe('joining', () => {
     }
 
     test('keeps them over a restart, and sends each once when the group answers', async () => {
-      await windowSession.joinGroup(invited);
+      await windowSession.startScreen.joinGroup(invited);
       for (const text of ['Hello', 'Oops', 'I am Tess'])
         windowSession.composer.sendEarly({ group: selected(), text });
       windowSession.composer.deleteEarly({ group: selected(), index: 1 });
@@ -604,20 +606,20 @@ describe('joining', () => {
     });
 
     test('sends them with the next invite if the first is refused', async () => {
-      await windowSession.joinGroup(invited);
+      await windowSession.startScreen.joinGroup(invited);
       windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
       node.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
       node.early = [ready];
-      await windowSession.joinGroup(invited);
+      await windowSession.startScreen.joinGroup(invited);
       await vi.waitFor(() => expect(node.payload).toEqual(['Hello']));
     });
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
-      await windowSession.joinGroup(asked);
+      await windowSession.startScreen.joinGroup(asked);
       windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
       windowSession.composer.saveDraft({ group: selected(), text: 'Hello again' });
-      await windowSession.cancelJoin({ group: selected() });
+      await windowSession.startScreen.cancelJoin({ group: selected() });
       expect(filesWith('Hello')).toEqual([]);
     });
   });
@@ -628,15 +630,15 @@ describe('joining', () => {
       formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
     );
     for (const invite of [old, newer])
-      await windowSession.joinGroup({ ...form, seed: '', invite: invite ?? '' });
+      await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
     expect(windowSession.view().groups).toHaveLength(1);
     expect(store.joins()).toMatchObject([{ invite: newer }]);
   });
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
-    await windowSession.startGroup({ ...beginning, id: null });
+    await windowSession.startScreen.startGroup({ ...beginning, id: null });
     const founder = node.options?.id ?? 0;
-    await windowSession.joinGroup({ ...form, id: null });
+    await windowSession.startScreen.joinGroup({ ...form, id: null });
     node.tell(ready);
     await untilShown({ kind: 'open' });
     const { id, data } = node.options ?? { id: 0, data: '' };
@@ -650,7 +652,7 @@ describe('joining', () => {
   });
 
   test('a rolled-back data folder is reopened under its new id', async () => {
-    await windowSession.startGroup(beginning);
+    await windowSession.startScreen.startGroup(beginning);
     node.tell(ready);
     await untilShown({ kind: 'open' });
     node.early = [{ ...ready, id: 8 }];
@@ -666,7 +668,7 @@ describe('joining', () => {
     know({ group });
     node.early = [{ ...ready, group }];
     windowSession.select(null);
-    await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
     expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
@@ -678,7 +680,7 @@ describe('joining', () => {
     expect(manager.findByInvite(link)?.ref).toBe('known');
     node.fail('CORRUPT');
     expect(manager.findByInvite(link)).toBeNull();
-    await windowSession.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect(node.options).toMatchObject({ id: 9, invite: link });
     expect(windowSession.view().groups).toHaveLength(2);
   });
@@ -688,7 +690,7 @@ describe('joining', () => {
     ['ID_TAKEN', 'id'],
     ['VERSION', 'seed'],
   ] as const)('%s returns to the form, at the field %s', async (code, field) => {
-    await windowSession.joinGroup(form);
+    await windowSession.startScreen.joinGroup(form);
     node.fail(code);
     await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
     expect(existsSync(node.options?.data ?? '')).toBe(false);
@@ -697,7 +699,7 @@ describe('joining', () => {
 
   test('a failure while another group is selected shows on the card, and then in the form', async () => {
     const ref = await openGroup();
-    await windowSession.joinGroup(form);
+    await windowSession.startScreen.joinGroup(form);
     const failing = selected();
     windowSession.select(ref);
     node.fail('NOT_INVITED');
@@ -716,7 +718,7 @@ describe('joining', () => {
 
 describe('an open group', () => {
   test('is the only peer that can admit invitees until another member is online', async () => {
-    const started = windowSession.startGroup(beginning);
+    const started = windowSession.startScreen.startGroup(beginning);
     await vi.waitFor(() => expect(node.opened).toHaveLength(1));
     node.tell({ ...ready, host: '0.0.0.0' });
     await started;
@@ -728,7 +730,7 @@ describe('an open group', () => {
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
     node.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
-    const started = windowSession.startGroup(beginning);
+    const started = windowSession.startScreen.startGroup(beginning);
     await vi.waitFor(() => expect(node.options).not.toBeNull());
     node.tell({ ...ready, commit: 300 });
     node.finalise([entryAt(301)]);
@@ -1021,7 +1023,7 @@ describe('an open group', () => {
     const ref = await openGroup();
     node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(store.group(ref)).toMatchObject({ diverged: true });
-    windowSession.joinAgain({ group: ref });
+    windowSession.startScreen.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     node.tell({ kind: 'status', status: statusAt(1) });
     expect(windowSession.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
@@ -1029,8 +1031,8 @@ describe('an open group', () => {
 });
 
 test('the last event before the first answer is as new as that answer', async () => {
-  windowSession.showForm({ name: 'Mia' });
-  await windowSession.propose();
+  windowSession.startScreen.showForm({ name: 'Mia' });
+  await windowSession.startScreen.propose();
   const payload = await windowSession.getApp();
   expect(payload.start.proposed.name).toBe('Mia');
   expect(sent.at(-1)).toEqual({ kind: 'app-changed', payload });

@@ -255,12 +255,12 @@ export function followLinks(window: BrowserWindow, windowSession: WindowSession)
   app.on('second-instance', (_event, _words, _folder, data) => {
     focusWindow(window);
     const link = linkIn(data);
-    if (link !== null) void windowSession.showInvite(link);
+    if (link !== null) void windowSession.startScreen.showInvite(link);
   });
   app.on('open-url', (event, url) => {
     event.preventDefault();
     focusWindow(window);
-    if (isInviteLink(url)) void windowSession.showInvite(url);
+    if (isInviteLink(url)) void windowSession.startScreen.showInvite(url);
   });
 }
 

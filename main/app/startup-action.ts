@@ -51,10 +51,10 @@ async function showFirst(options: StartupActionOptions, line: AppCommandLine): P
   const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
   if (problem !== undefined) {
-    windowSession.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
+    windowSession.startScreen.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
-  if (line.link !== null) return windowSession.showInvite(line.link);
+  if (line.link !== null) return windowSession.startScreen.showInvite(line.link);
   const known = store.groups();
   const meant = known.find(({ id }) => line.id === null || line.id === id);
   const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
@@ -66,9 +66,9 @@ async function showFirst(options: StartupActionOptions, line: AppCommandLine): P
   const entered = startsOrJoins(line) ? await enter(windowSession, line) : null;
   const [joining] = store.joins();
   if (entered?.ok === true) return;
-  if (entered !== null) windowSession.showForm({}, entered.error);
+  if (entered !== null) windowSession.startScreen.showForm({}, entered.error);
   else if (joining !== undefined) windowSession.select(joining.ref);
-  else windowSession.showForm(isFirstStart ? await copiedInvite(options) : {});
+  else windowSession.startScreen.showForm(isFirstStart ? await copiedInvite(options) : {});
 }
 
 /** The invite link on the clipboard, without the surrounding text. */
@@ -82,10 +82,14 @@ async function enter(
   windowSession: WindowSession,
   line: AppCommandLine,
 ): Promise<Result<null, FormError>> {
-  const proposal = await windowSession.propose();
+  const proposal = await windowSession.startScreen.propose();
   // There is no form to ask for a name, so even a generic login name will do.
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup)
-    return windowSession.startGroup({ ...proposed, groupName: line.groupName ?? '' });
-  return windowSession.join(proposed, { seeds: line.seeds, invite: line.invite, code: null });
+    return windowSession.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
+  return windowSession.startScreen.join(proposed, {
+    seeds: line.seeds,
+    invite: line.invite,
+    code: null,
+  });
 }

@@ -22,7 +22,7 @@ import type { InspectorWindows } from './inspector/inspector-windows.ts';
 
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  readonly windowSession: Pick<WindowSession, 'showInvite'>;
+  readonly windowSession: Pick<WindowSession, 'startScreen'>;
   readonly store: SettingsStore;
   readonly pages: Pick<PhonePages, 'serve'>;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
@@ -114,7 +114,7 @@ export function createSystemHandlers(
     },
     getLinkPreview: ({ url }) => (store.settings().linkPreviews ? getLinkPreview(url) : null),
     openLink: async ({ url }) => {
-      await (isInviteLink(url) ? windowSession.showInvite(url) : openLink(url));
+      await (isInviteLink(url) ? windowSession.startScreen.showInvite(url) : openLink(url));
       return null;
     },
   };

@@ -423,7 +423,7 @@ export const COMPOSER_REQUESTS = {
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
 };
 
-/** Navigation, starting and joining; handled by main/peer/groups/window/window-session.ts. */
+/** What the window shows; handled by main/peer/groups/window/window-session.ts. */
 export const WINDOW_REQUESTS = {
   getApp: ask({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
@@ -432,23 +432,31 @@ export const WINDOW_REQUESTS = {
   getSnapshot: inGroup({}, orThrow<GroupSnapshot | null>),
   /** Forwards a message with its file to another group. */
   forwardFile: ask({ from: group, message, to: group, text }, outcome<MessageId>),
+  /** Leaves permanently, and deletes the group's local data and keys. */
+  leaveGroup: inGroup({}, done),
+  /** Clears `AppView.damage`. */
+  dismissDamage: ask({}, done),
+};
+
+/** Starting and joining; handled by main/peer/groups/window/start-screen.ts. */
+export const START_SCREEN_REQUESTS = {
   startGroup: ask({ ...peerProfile, groupName: line }, formOutcome<null>),
   joinGroup: ask({ ...peerProfile, seed: line, invite: link, code: line }, formOutcome<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
   joinAgain: inGroup({}, done),
-  /** Leaves permanently, and deletes the group's local data and keys. */
-  leaveGroup: inGroup({}, done),
   readInvite: ask({ link }, formOutcome<InvitePreview>),
+};
+
+/** Groups on the local network; handled by main/peer/groups/window/nearby-requests.ts. */
+export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   showNearby: inGroup({ isOn: v.boolean() }, done),
   /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
   askNearby: ask({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
-  /** Clears `AppView.damage`. */
-  dismissDamage: ask({}, done),
   /** Accepts or rejects a join request. */
   answerJoinRequest: ask({ asker: place, isWelcome: v.boolean() }, done),
 };
@@ -543,6 +551,8 @@ export const REQUESTS = {
   ...FILE_REQUESTS,
   ...COMPOSER_REQUESTS,
   ...WINDOW_REQUESTS,
+  ...START_SCREEN_REQUESTS,
+  ...NEARBY_REQUESTS,
   ...SYSTEM_REQUESTS,
 };
 

@@ -17,7 +17,7 @@ test('invites for the renderer point to the current site; those passed between a
     site: () => site,
   });
   try {
-    await windowSession.startGroup({
+    await windowSession.startScreen.startGroup({
       id: 7,
       name: 'Ada',
       host: '127.0.0.1',

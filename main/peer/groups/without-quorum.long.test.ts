@@ -40,7 +40,7 @@ function appAt(root: string) {
 async function leftAlone() {
   const root = temporaryFolder();
   const { close, store, manager, windowSession } = appAt(root);
-  await windowSession.startGroup({
+  await windowSession.startScreen.startGroup({
     id: 1,
     name: 'Ada',
     host: '127.0.0.1',

@@ -170,7 +170,7 @@ export class BrowserHost {
         this.#mailbox.recheck();
         return;
       case 'invite':
-        void this.#session.showInvite(message.link);
+        void this.#session.startScreen.showInvite(message.link);
         return;
       case 'visibility':
         this.#isFocused = message.isFocused;
@@ -286,11 +286,11 @@ export class BrowserHost {
   async #showFirst({ acceptedAs, invite }: PageFacts, retention: Retention): Promise<void> {
     // A browser that keeps little says so on the form, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
-      return this.#session.enterAs(invite, acceptedAs);
-    if (invite !== null) return this.#session.showInvite(invite);
+      return this.#session.startScreen.enterAs(invite, acceptedAs);
+    if (invite !== null) return this.#session.startScreen.showInvite(invite);
     const [known] = this.#store.groups();
     const first = known ?? this.#store.joins()[0];
-    if (first === undefined) return this.#session.showForm({});
+    if (first === undefined) return this.#session.startScreen.showForm({});
     this.#session.select(first.ref);
     if (first === known) await this.#manager.get(first.ref)?.opener.reopen();
   }

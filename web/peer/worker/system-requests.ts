@@ -16,7 +16,7 @@ type SystemHandlers = Handlers<typeof SYSTEM_REQUESTS>;
 
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  readonly windowSession: Pick<WindowSession, 'showInvite'>;
+  readonly windowSession: Pick<WindowSession, 'startScreen'>;
   readonly store: SettingsStore;
   readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly applySettings: () => void;
@@ -47,7 +47,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {
-      await windowSession.showInvite(url);
+      await windowSession.startScreen.showInvite(url);
       return null;
     },
   };

@@ -18,7 +18,7 @@ describe('linking', () => {
       link: text.slice(0, text.lastIndexOf('ticket=') + 50),
     });
     expect(cut).toMatchObject({ error: { message: t.devices.request.damaged } });
-    await icon.session.showInvite(text);
+    await icon.session.startScreen.showInvite(text);
     expect([icon.view.request?.kind, icon.manager.list()]).toEqual(['question', []]);
     await icon.devices.acceptDeviceLink({ name: 'Icon' });
     await untilInStep(tab, icon);
@@ -46,7 +46,7 @@ describe('linking', () => {
     writeFileSync(join(desktop.store.folder, DEVICES_FILE), '{"self":');
     await desktop.start();
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop', '']));
-    await desktop.session.showInvite((await stranger.devices.makeLinks()).text);
+    await desktop.session.startScreen.showInvite((await stranger.devices.makeLinks()).text);
     expect(desktop.view.request).toMatchObject({ message: t.devices.request.alreadyLinked });
     await desktop.retire('');
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
@@ -99,10 +99,10 @@ describe('linking', () => {
     for (const link of [await trickster.offerLink(), forOneGroup]) {
       const invite = `Join us!\n${link.slice(0, 60)}\n${link.slice(60)}`;
       const refusal = { ok: false, error: { message: t.devices.request.notInvitation } };
-      expect(ada.session.readInvite({ link: invite })).toMatchObject(refusal);
+      expect(ada.session.startScreen.readInvite({ link: invite })).toMatchObject(refusal);
       const form = { id: null, name: 'Ada', host: '127.0.0.1', port: 0, seed: '', code: '' };
-      expect(await ada.session.joinGroup({ ...form, invite })).toMatchObject(refusal);
-      await ada.session.showInvite(invite);
+      expect(await ada.session.startScreen.joinGroup({ ...form, invite })).toMatchObject(refusal);
+      await ada.session.startScreen.showInvite(invite);
       expect(ada.view.request).toEqual({ kind: 'question', usesInternet: false });
       await ada.devices.endDeviceLink();
       expect([ada.view.request, ada.manager.list()]).toEqual([null, []]);

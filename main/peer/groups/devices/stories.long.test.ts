@@ -240,7 +240,7 @@ describe('linking', () => {
     await laptop.startGroup('Choir');
     const link = await laptop.offerLink();
     await first.askWith(link);
-    await second.session.showInvite(link);
+    await second.session.startScreen.showInvite(link);
     await second.devices.acceptDeviceLink({ name: 'Second' });
     await until(() =>
       expect(second.view.request).toEqual({ kind: 'failed', message: t.devices.request.expired }),

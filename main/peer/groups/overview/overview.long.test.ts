@@ -49,7 +49,13 @@ function appAt(root = temporaryFolder()) {
   };
   onTestFinished(close);
   async function start(groupName: string) {
-    await session.startGroup({ id: 1, name: 'Ada', host: '127.0.0.1', port: 0, groupName });
+    await session.startScreen.startGroup({
+      id: 1,
+      name: 'Ada',
+      host: '127.0.0.1',
+      port: 0,
+      groupName,
+    });
     const group = must(manager.get(session.selected ?? ''), 'the group is listed');
     const commands = await until(() => must(group.commands, 'the group is open'));
     const peer = valueOf(await commands.run((value) => ({ ok: true, value }))) as Peer;

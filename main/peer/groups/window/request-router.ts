@@ -23,11 +23,13 @@ import {
   type MarkHandlers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
+  NEARBY_REQUESTS,
   READ_STATE_REQUESTS,
   type ReadStateHandlers,
   RECOVERY_REQUESTS,
   type RequestName,
   REQUESTS,
+  START_SCREEN_REQUESTS,
   SYSTEM_REQUESTS,
   TOPIC_REQUESTS,
   USER_COMMAND_REQUESTS,
@@ -51,6 +53,8 @@ export interface RequestHandlers {
   readonly windowSession: Handlers<typeof WINDOW_REQUESTS> & {
     readonly composer: Handlers<typeof COMPOSER_REQUESTS>;
     readonly listings: Handlers<typeof LISTING_REQUESTS>;
+    readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
+    readonly startScreen: Handlers<typeof START_SCREEN_REQUESTS>;
   };
   readonly user: {
     readonly devices: Handlers<typeof DEVICE_REQUESTS>;
@@ -66,6 +70,8 @@ type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 /** Each request table with the route to the object that has a method for each of its requests. */
 const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [WINDOW_REQUESTS, to((by) => by.windowSession)],
+  [START_SCREEN_REQUESTS, to((by) => by.windowSession.startScreen)],
+  [NEARBY_REQUESTS, to((by) => by.windowSession.nearby)],
   [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
   [DEVICE_REQUESTS, to((by) => by.user.devices)],
   [DIRECT_REQUESTS, to((by) => by.user.direct)],

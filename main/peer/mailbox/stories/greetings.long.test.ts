@@ -148,11 +148,11 @@ test('a second invite for a waiting join admits one person, with one greeting', 
       await manager.flushMail();
       expect(session.view().groups).toMatchObject([{ early: [{ isPosted: true }] }]);
     });
-  valueOf(await session.joinGroup({ ...form, invite: first }));
+  valueOf(await session.startScreen.joinGroup({ ...form, invite: first }));
   session.composer.sendEarly({ group: session.selected ?? '', text: 'hi' });
   await untilPosted();
   const posted = world.watch();
-  valueOf(await session.joinGroup({ ...form, invite: second }));
+  valueOf(await session.startScreen.joinGroup({ ...form, invite: second }));
   await until(() => expect(posted()).not.toEqual([]));
   await untilPosted();
 

@@ -164,13 +164,21 @@ export class TestApp {
   }
 
   async startGroup(groupName: string, id: number | null = null): Promise<void> {
-    valueOf(await this.session.startGroup({ id, name: 'Ada', host: HOST, port: 0, groupName }));
+    valueOf(
+      await this.session.startScreen.startGroup({
+        id,
+        name: 'Ada',
+        host: HOST,
+        port: 0,
+        groupName,
+      }),
+    );
     await this.untilSettled(groupName);
   }
 
   async join(invite: string, groupName: string, name = 'Ada'): Promise<void> {
     const form = { id: null, name, host: HOST, port: 0, seed: '', invite, code: '' };
-    valueOf(await this.session.joinGroup(form));
+    valueOf(await this.session.startScreen.joinGroup(form));
     await this.untilSettled(groupName);
   }
 
@@ -202,7 +210,7 @@ export class TestApp {
 
   /** Opens a link and says yes. */
   async paste(link: string): Promise<void> {
-    await this.session.showInvite(link);
+    await this.session.startScreen.showInvite(link);
     await this.devices.acceptDeviceLink({ name: this.name });
   }
 

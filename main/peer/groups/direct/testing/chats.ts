@@ -18,7 +18,7 @@ export async function meet(
   ...guests: readonly TestApp[]
 ): Promise<void> {
   valueOf(
-    await host.session.startGroup({
+    await host.session.startScreen.startGroup({
       id: null,
       name: host.name,
       host: '127.0.0.1',

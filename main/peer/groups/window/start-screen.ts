@@ -1,0 +1,287 @@
+/** The state of a window's start screen, and the ways in which a user starts or joins a group. */
+import { t } from '../../../../shared/i18n/texts.ts';
+import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
+import type {
+  FormError,
+  GroupRef,
+  InvitePreview,
+  JoinForm,
+  NewIdentity,
+  StartForm,
+  StartView,
+} from '../../../../shared/ipc/contract.ts';
+import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../../shared/ipc/requests.ts';
+import { err, ok, type Result } from '../../../../shared/result.ts';
+import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
+import { hexOf } from '../../bytes.ts';
+import { parseInvite } from '../../keys/invite.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../group-session.ts';
+import type { JoinRoute } from '../opening/join-route.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
+import {
+  inviteGroupId,
+  inviteHasRelays,
+  inviteSeeds,
+  isSameInvite,
+  joinParams,
+  type OpenParams,
+  startParams,
+} from '../opening/opening.ts';
+import type { StoredJoin } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { UserState } from '../user-state.ts';
+import type { ComposerState } from './composer-state.ts';
+
+export interface StartScreenOptions {
+  readonly manager: GroupManager;
+  readonly store: SettingsStore;
+  readonly user: UserState;
+  readonly version: string;
+  /** The user's login name; empty if there is no usable one. */
+  readonly accountName: () => string;
+  /** Form values from the command line. */
+  readonly prefill: Prefill;
+}
+
+/** The part of `WindowSession` that the start screen uses. */
+interface OwningWindow {
+  readonly composer: ComposerState;
+  readonly selected: GroupRef | null;
+  readonly select: (ref: GroupRef | null) => void;
+  readonly onGroupsChanged: () => void;
+}
+
+function notAnInvitation(): FormError {
+  return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
+}
+
+export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
+  readonly #options: StartScreenOptions;
+  readonly #window: OwningWindow;
+  #prefill: Prefill;
+  #view: StartView;
+
+  constructor(options: StartScreenOptions, window: OwningWindow) {
+    this.#options = options;
+    this.#window = window;
+    this.#prefill = options.prefill;
+    const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
+    this.#view = { proposed, invite: '', isCopied: false, error: null, version: options.version };
+  }
+
+  get view(): StartView {
+    return this.#view;
+  }
+
+  clearError(): void {
+    this.#view = { ...this.#view, error: null };
+  }
+
+  startGroup(form: StartForm): Promise<Result<null, FormError>> {
+    return this.#enter(startParams(form));
+  }
+
+  /**
+   * Joins with the form's values, and succeeds once the peer is up and dialling. An invite to one of the user's groups
+   * selects that group instead of creating a second membership.
+   */
+  async joinGroup({
+    seed,
+    invite,
+    code,
+    ...requested
+  }: JoinForm): Promise<Result<null, FormError>> {
+    if (linksDevice(invite)) return err(notAnInvitation());
+    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return ok(null);
+    const route: JoinRoute = {
+      seeds: seed === '' ? [] : [seed],
+      invite: invite === '' ? null : invite,
+      code: code === '' ? null : code,
+    };
+    return this.#joinAndRemember(requested, route);
+  }
+
+  /**
+   * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
+   * unless it goes by mail: the next command line decides.
+   */
+  async join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+    if (this.#showMailJoin(route.invite)) return ok(null);
+    if (inviteHasRelays(route.invite)) return this.#joinAndRemember(requested, route);
+    return this.#enter(joinParams(requested, route));
+  }
+
+  /** Returns to the start screen with the values that the user had entered. */
+  async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
+    const group = this.#options.manager.get(ref);
+    if (group?.phase.kind !== 'joining') return null;
+    this.#window.composer.discardEarly(group);
+    if (this.#window.selected === ref) this.showForm(group.opener.prefill ?? {});
+    await this.#options.manager.drop(group);
+    return null;
+  }
+
+  /** Prefills the start screen to rejoin a group as a new member. */
+  joinAgain({ group }: Args<'joinAgain'>): null {
+    const link = this.#options.manager.get(group)?.commands?.rejoinLink() ?? null;
+    if (link !== null) this.showForm({ invite: link });
+    return null;
+  }
+
+  /** Parses an invite link for the form. */
+  readInvite({ link }: Args<'readInvite'>): Result<InvitePreview, FormError> {
+    if (linksDevice(link)) return err(notAnInvitation());
+    const invite = parseInvite(link);
+    if (!invite.ok) {
+      const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
+      return err({ field: 'invite', code: 'BAD_INVITE', message });
+    }
+    const { by = '', group, name, people, relays, seeds } = invite.value;
+    const known = this.#options.manager.findByInvite(link)?.ref ?? null;
+    return ok({
+      group: hexOf(group),
+      name,
+      by,
+      seeds,
+      known,
+      ...(people && { people }),
+      ...(relays && { usesMailbox: true }),
+    });
+  }
+
+  /** Shows the start screen with prefilled values and the last attempt's error. */
+  showForm(prefill: Prefill, error: FormError | null = null): void {
+    this.#prefill = { ...this.#prefill, isCopied: false, ...prefill };
+    const { invite = '', isCopied = false } = this.#prefill;
+    this.#view = { ...this.#view, invite, isCopied, error };
+    this.#window.select(null);
+  }
+
+  /**
+   * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A device or pairing
+   * link only opens a confirmation.
+   */
+  async showInvite(invite: string): Promise<void> {
+    if (linksDevice(invite)) {
+      const opened = await this.#options.user.devices.openDeviceLink({ link: invite });
+      if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
+      else if (this.#window.selected === null) this.showForm({});
+      return;
+    }
+    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return;
+    // Reuses the name from an unfinished join to the same group.
+    const [older] = this.#joinsTo(invite);
+    this.showForm({ invite, ...(older && { name: older.name }) });
+  }
+
+  /**
+   * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
+   * Both have explained what joining implies.
+   */
+  async enterAs(invite: string, name: string): Promise<void> {
+    if (name === '') {
+      if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
+      return;
+    }
+    const asked = { ...this.#view.proposed, name, seed: '', invite, code: '' };
+    const joined = await this.joinGroup(asked);
+    if (!joined.ok) this.showForm({ name, invite }, joined.error);
+  }
+
+  /** Returns to the form after a failed join, with the error at its field. */
+  backToForm(group: GroupSession): void {
+    const { refusal } = group.opener;
+    if (refusal !== null) this.showForm(refusal.prefill, refusal.error);
+    void this.#options.manager.drop(group);
+  }
+
+  /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
+  async propose(): Promise<NewIdentity> {
+    const { accountName, store } = this.#options;
+    const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
+    this.#view = { ...this.#view, proposed };
+    this.#window.onGroupsChanged();
+    return proposed;
+  }
+
+  async #joinAndRemember(
+    requested: NewIdentity,
+    route: JoinRoute,
+  ): Promise<Result<null, FormError>> {
+    const { store, manager } = this.#options;
+    const waiting = this.#joinsTo(route.invite).find(
+      ({ id, invite, isDevice }) =>
+        inviteHasRelays(invite) && isDevice !== true && (requested.id ?? id) === id,
+    );
+    const renewed = waiting && manager.renewJoin({ ...waiting, ...route, name: requested.name });
+    if (waiting && renewed) {
+      this.#window.select(waiting.ref);
+      return renewed;
+    }
+    const ref = store.newRef();
+    const opening = joinParams(requested, route);
+    const joined = await this.#enter(opening, ref);
+    if (joined.ok) this.#endJoins(route.invite);
+    const isJoining = manager.get(ref)?.phase.kind === 'joining';
+    const picked = inviteHasRelays(route.invite) && { pickedId: opening.identity.id };
+    if (isJoining) store.rememberJoin({ ref, ...requested, ...route, ...picked });
+    return joined;
+  }
+
+  /** Selects the join whose request with this invite may be in the mailbox: a second one would admit the user twice. */
+  #showMailJoin(invite: string | null): boolean {
+    const join = this.#options.store.joins().find((each) => isSameInvite(each.invite, invite));
+    if (join === undefined || !inviteHasRelays(join.invite)) return false;
+    this.#window.select(join.ref);
+    return true;
+  }
+
+  /** Opens a new group. The form stays on screen until the peer has started. */
+  async #enter(
+    opening: OpenParams,
+    ref = this.#options.store.newRef(),
+  ): Promise<Result<null, FormError>> {
+    const before = this.#window.selected;
+    const { port } = opening.identity;
+    // If the app proposed the port and it is in use by now, another one is chosen silently.
+    const isAnyPort = port === this.#view.proposed.port && port !== this.#options.prefill.port;
+    const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
+    if (!entered.ok) return entered;
+    // A group that answers at once opens before it is listed, so `WindowSession.onGroupEvent` could not send its early messages.
+    this.#window.composer.flushEarly(ref);
+    this.#prefill = {};
+    this.#view = { ...this.#view, invite: '', error: null };
+    // If the user has selected another group meanwhile, it stays selected.
+    if (this.#window.selected === before) this.#window.select(ref);
+    return entered;
+  }
+
+  /**
+   * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
+   * with the invite's seeds.
+   */
+  async #showGroupOf(invite: string): Promise<boolean> {
+    const group = this.#options.manager.findByInvite(invite);
+    if (group === null) return false;
+    this.#window.select(group.ref);
+    if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: inviteSeeds(invite) });
+    return true;
+  }
+
+  /** Cancels older joins to the same group: two joins would make the user two members. */
+  #endJoins(link: string | null): void {
+    const { manager } = this.#options;
+    for (const { ref } of this.#joinsTo(link)) {
+      const group = manager.get(ref);
+      if (group !== null) void manager.drop(group);
+    }
+  }
+
+  /** The unfinished joins to the group of this link. */
+  #joinsTo(link: string | null): readonly StoredJoin[] {
+    const id = inviteGroupId(link);
+    if (id === null) return [];
+    return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);
+  }
+}
