@@ -457,6 +457,8 @@ describe('the conversation', () => {
     expect(label()).toMatch(/, Sending…$/);
     const voters = [1, 2, 3, 4, 5];
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
+    const ordered = waitingMessage('still', { id: row?.dataset['message'], n: 1 });
+    act(() => fake.emit('message-provisional', ordered));
     expect(label()).toMatch(/, Delivered$/);
     // Once delivered, a message stays delivered when the others go offline.
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [] })));

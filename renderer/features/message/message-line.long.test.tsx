@@ -124,7 +124,7 @@ test.each([
   });
   renderApp(fake);
   const line = await lineOf('I do');
-  expect(line.dataset).toMatchObject({ state, heldBack: 'false' });
+  expect([line.dataset['state'], line.dataset['delivery']]).toEqual([state, undefined]);
   expect((await lineOf('Too late')).getAttribute('aria-label')).toMatch(/, has no number$/);
   await userEvent.hover(line);
   const actions = within(line).getByRole('group', { name: 'Actions' });
