@@ -101,7 +101,6 @@ function Invitation({
     <>
       {reach === 'here' && works && <PageCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} onHere={onHere} />}
-      {reach === 'here' && <DiscoverableToggle />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
@@ -111,6 +110,7 @@ function Invitation({
         <ShareableInvite reach={reach} invite={own} self={self} onChange={make} onCopy={keep} />
       )}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
+      {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
         <div className="invite-others">
           <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>

@@ -44,7 +44,7 @@ export const invite = {
     copiedNear: 'Kopiert. Sie gilt nur in deinem WLAN oder Netz.',
     notCopied:
       'Das Kopieren hat nicht geklappt. Der Link steht unter „Weitere Möglichkeiten“: Kopiere ihn von Hand.',
-    terms: <Part>(people: Part, time: Part) => sentence`Für ${people}, ${time}`,
+    terms: <Part>(people: Part, time: Part) => sentence`Für ${people} ${time}`,
     people: 'Für wie viele',
     time: 'Wie lange',
     uses: (people: number) =>
@@ -165,8 +165,7 @@ export const invite = {
     letIn: 'Hereinlassen',
     no: 'Nein',
     visible: 'Diese Gruppe 15 Minuten lang den Leuten in diesem Netz zeigen',
-    visibleHint: (group: string) =>
-      `Sie öffnen Lockstep, sehen dort „${group}“ und fragen an. Ein Klick von dir, und sie sind dabei.`,
+    visibleHint: (group: string) => `Sie sehen „${group}“ in Lockstep und fragen an.`,
     visibleOff: 'Du hast in den Einstellungen „Leute im selben Netz finden“ ausgeschaltet.',
   },
 

@@ -44,8 +44,8 @@ export const invite = {
     copied: 'Copied. Paste it into an email or another chat.',
     copiedNear: 'Copied. It works only on your Wi-Fi or network.',
     notCopied: 'It could not be copied. The link is under “More options”: copy it by hand.',
-    /** “For 50 people, until 25 December.” Both parts can be chosen. */
-    terms: <Part>(people: Part, time: Part) => sentence`For ${people}, ${time}`,
+    /** “For 50 people until 25 December.” Both parts can be chosen. */
+    terms: <Part>(people: Part, time: Part) => sentence`For ${people} ${time}`,
     people: 'How many people',
     time: 'For how long',
     uses: (people: number) =>
@@ -173,8 +173,7 @@ export const invite = {
     letIn: 'Let them in',
     no: 'No',
     visible: 'Show this group to people in this network for 15 minutes',
-    visibleHint: (group: string) =>
-      `They open Lockstep, see “${group}” there, and ask to join. You let them in with one click.`,
+    visibleHint: (group: string) => `They see “${group}” in Lockstep, and ask to join.`,
     visibleOff: 'You have switched off “Find people in the same network” in the settings.',
   },
 
