@@ -527,7 +527,7 @@ export interface Settings {
   readonly textSize: (typeof TEXT_SIZES)[number];
   readonly fileRoom: (typeof FILE_QUOTAS_GB)[number];
   /** The site to which invitations lead, in place of the build's own. */
-  readonly site?: string;
+  readonly site?: string | undefined;
 }
 
 /** The data for a link preview. */

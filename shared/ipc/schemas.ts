@@ -111,7 +111,7 @@ export const settings = v.strictObject({
   textSize: v.picklist(TEXT_SIZES),
   // Older versions did not write it.
   fileRoom: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
-  site: v.exactOptional(
+  site: v.optional(
     v.pipe(
       v.string(),
       v.check((site) => parseSite(site) === site),

@@ -93,7 +93,7 @@ export const invite = {
     site: {
       label: 'Lockstep-Website für Einladungen',
       hint: 'Handys öffnen deine Einladungen dort, also gib nur eine ein, der du vertraust. Leer: die der App, falls sie eine hat.',
-      wrong: 'Gib eine Adresse wie https://chat.example ein.',
+      wrong: 'Gib eine Adresse wie https://schule.example ein.',
       save: 'Speichern',
     },
   },

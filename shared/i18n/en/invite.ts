@@ -96,7 +96,7 @@ export const invite = {
     site: {
       label: 'Lockstep website for invitations',
       hint: 'Phones open your invitations there, so enter only one that you trust. Empty: the app’s own, if it has one.',
-      wrong: 'Enter an address like https://chat.example.',
+      wrong: 'Enter an address like https://school.example.',
       save: 'Save',
     },
   },

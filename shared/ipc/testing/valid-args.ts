@@ -8,6 +8,7 @@ export type AnyArgs = Readonly<Record<string, unknown>>;
 const MESSAGE = '01900000-0000-7000-8000-000000000009';
 const KEY = '08'.repeat(32);
 const TOPIC = '07'.repeat(8);
+const SITE = 'https://a.example';
 
 /** The schema of each field of a request. */
 export function fieldsOf(name: RequestName): Readonly<Record<string, v.GenericSchema>> {
@@ -27,7 +28,7 @@ function rightFields(
     const choices = 'options' in schema ? (schema.options as readonly unknown[]) : [];
     const inner = 'entries' in schema ? [rightFields(schema.entries as never, preferred)] : [];
     const bytes = new Uint8Array(9);
-    const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, bytes, [], null];
+    const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, bytes, [], null];
     const values = [preferred[field], ...choices, ...inner, ...simple];
     const fitting = values.filter((value) => value !== undefined && v.is(schema, value));
     assert(fitting.length > 0, `no value fits ${field}`);
