@@ -264,37 +264,6 @@ test('an invite link pasted while joining is opened, not queued as a message', a
 });
 
 test.each([
-  ['words', 1],
-  [null, 0],
-])('the welcome line appears only if the user had to wait (notice: %s)', async (notice, lines) => {
-  const fake = show({ snapshot: snapshot({ phase: { kind: 'joining', target: 'a:1', notice } }) });
-  await screen.findByRole('button', { name: 'Cancel joining' });
-  fake.answers.snapshot = conversation();
-  await act(async () => fake.emit('phase-changed', conversation().phase));
-  await screen.findByRole('log', { name: 'Conversation' });
-  expect(screen.queryAllByText('You are in. Welcome!')).toHaveLength(lines);
-  await userEvent.type(screen.getByRole('textbox'), 'Hi');
-  expect(screen.queryByText('You are in. Welcome!')).toBeNull();
-  expect(screen.getByDisplayValue('Hi')).toBeDefined();
-});
-
-test('a new message dismisses the welcome line, an older one does not', async () => {
-  const phase = { kind: 'joining', target: 'a:1', notice: 'words' } as const;
-  const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('button', { name: 'Cancel joining' });
-  fake.answers.snapshot = conversation();
-  await act(async () => fake.emit('phase-changed', conversation().phase));
-  const hear = (sentAt: number): void => {
-    const newest = { author: 'Ben', isSelf: false, text: 'Hello', sentAt };
-    act(() => fake.change(appView({ groups: [groupCard({ newest })] })));
-  };
-  hear(1);
-  await screen.findByText('You are in. Welcome!');
-  hear(Date.now() + 1);
-  expect(screen.queryByText('You are in. Welcome!')).toBeNull();
-});
-
-test.each([
   [true, true, /^You can close this window/],
   [true, false, /^Leave Lockstep open/],
   [false, true, /^Leave Lockstep open/],
@@ -519,11 +488,11 @@ describe('the conversation', () => {
   test('a new member is told why the conversation is still empty', async () => {
     const nothing = { established: false, leader: null, voters: [], commit: 0 } as const;
     const fake = show({ snapshot: snapshot({ status: status({ ...nothing, peers: [] }) }) });
-    const words = 'The conversation appears as soon as somebody from the group is here.';
+    const words = 'Earlier messages arrive when a member opens Lockstep.';
     expect(await screen.findByText(words)).toBeDefined();
     expect(screen.queryByText(/Nothing has been said yet/)).toBeNull();
     act(() => fake.emit('status-changed', status(nothing)));
-    expect(screen.getByText('Opening the conversation…')).toBeDefined();
+    expect(screen.getByText('Loading earlier messages…')).toBeDefined();
   });
 
   test('hundreds of elections show only as a gap in the numbers, or as one optional line', async () => {
@@ -587,13 +556,13 @@ describe('the details panel', () => {
     });
     const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
     expect(panel.getByRole('status').textContent).toBe(
-      'You and P3 are online. P3’s computer leads: it numbers the messages.',
+      '4 members, 2 online P3’s computer leads: it numbers the messages.',
     );
     const people = (list: string) =>
       within(panel.getByRole('list', { name: list }))
         .getAllByRole('listitem')
         .map((item) => item.querySelector('.avatar')?.nextSibling?.textContent);
-    expect([people('Here'), people('Away')]).toEqual([
+    expect([people('Online'), people('Others')]).toEqual([
       ['P1', 'P3'],
       ['P2', 'P6'],
     ]);
@@ -624,21 +593,6 @@ describe('the details panel', () => {
     expect(asked(fake, 'saveSettings')).toEqual([
       { ...watching, statusPanel: false, protocol: false },
     ]);
-  });
-
-  test('a briefly pending message does not make the status flicker', async () => {
-    const fake = show({ snapshot: conversation() });
-    const panel = within(await screen.findByRole('tabpanel', { name: 'People' }));
-    const payload: (string | null)[] = [];
-    const region = panel.getByRole('status');
-    const observer = new MutationObserver(() => payload.push(region.textContent));
-    observer.observe(region, { subtree: true, childList: true, characterData: true });
-    act(() => fake.emit('status-changed', status({ commit: 4, pending: 1 })));
-    act(() => fake.emit('status-changed', status({ commit: 5 })));
-    act(() => fake.emit('status-changed', status({ commit: 5, pending: 1 })));
-    await waitFor(() => expect(region.textContent).toMatch(/1 message is on its way/));
-    expect(payload).toHaveLength(1);
-    observer.disconnect();
   });
 
   test('the quorum dots show which voters are needed, even if one is not enough', async () => {

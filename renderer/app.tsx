@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react';
 import { assertNever } from '../shared/assert.ts';
 import { language as spoken } from '../shared/i18n/texts.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
-import { useHasWaited } from './features/conversation/welcome-line.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
 import { JoinRequestNotice } from './features/invite/nearby.tsx';
@@ -95,7 +94,6 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const { selected, start } = useChat((state) => state.app);
   // Held here so that the form keeps its values after a refused or cancelled attempt.
   const [typed, setTyped] = useState<Partial<StartFormValues>>({});
-  const hasWaited = useHasWaited();
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;
   useEffect(() => {
@@ -117,7 +115,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     case 'joining':
       return <JoiningWindow key={selected} phase={phase} sides={sides} />;
     case 'open':
-      return <ChatWindow key={selected} phase={phase} sides={sides} hasWaited={hasWaited} />;
+      return <ChatWindow key={selected} phase={phase} sides={sides} />;
     case 'ended':
       return <EndedCard error={phase.error} onJoin={() => setTyped({ mode: 'invite' })} />;
     default:

@@ -55,6 +55,9 @@ export type EpochPair = readonly [number: number, leader: PeerId];
 /** Largest peer id. */
 export const PEER_ID_MAX = 2 ** 31 - 1;
 
+/** The founder's id if the user types none. The app draws the other members' ids below it. */
+export const APP_FOUNDER_ID = 1_000_000;
+
 /** Longest text of one message in UTF-8 bytes; a longer one is refused with TOO_LONG. */
 export const TEXT_BYTES_MAX = 64 * 1024;
 

@@ -103,7 +103,7 @@ test('in a narrow window errors are visible, hints are not clipped, and paired b
     way.evaluate((it) => Math.floor(it.getBoundingClientRect().bottom) - innerHeight);
   await expect.poll(below).toBeLessThanOrEqual(0);
   await show('no-quorum&language=de', narrow);
-  const hint = page.locator('.composer-line').getByText(like(german.situation.alone.detail(ANY)));
+  const hint = page.locator('.composer-line').getByText(like(german.situation.alone(ANY)));
   expect(await hint.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
   await show('dialog-invite-here', narrow);
   const yes = page.getByRole('button', { name: t.nearby.letIn });

@@ -5,16 +5,10 @@ import { expect, test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { freePort } from '../free-port.ts';
 import { axeViolations } from './axe.ts';
-import { type AppDriver, clickHoverButton } from './electron-app.ts';
+import { clickHoverButton } from './electron-app.ts';
 import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
-
-/** A member's entry in the member panel. */
-function person(app: AppDriver, name: string): Promise<string> {
-  const people = app.page.getByRole('tabpanel', { name: t.people.title });
-  return people.getByRole('listitem').filter({ hasText: name }).innerText();
-}
 
 test('members see typing indicators and read receipts, forward messages, and rename, export and leave the group', async () => {
   const [ada, ben] = [await launcher.open(), await launcher.open()];
@@ -39,7 +33,6 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await expect.poll(() => ada.messages('final')).toEqual(['Who drives, @all?', 'I do']);
   await expect.poll(() => ada.page.getByText(t.composer.writing(['Ben'])).count()).toBe(0);
 
-  await expect.poll(() => person(ada, 'Ben')).toContain(t.people.hasReadAll);
   await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.words.details }).click();
   await ada.page.getByRole('dialog').getByText(t.about.readBy).waitFor();
@@ -50,9 +43,6 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await ben.page.getByLabel(t.settings.showReading).uncheck();
   await ben.saveScreenshots('settings');
   await ben.page.keyboard.press('Escape');
-  const receipt = new RegExp(`${t.people.hasReadAll}|${t.people.hasReadSome}`);
-  await expect.poll(() => person(ada, 'Ben')).not.toMatch(receipt);
-  await expect.poll(() => person(ben, 'Ada')).not.toMatch(receipt);
 
   // Mentions in a forwarded message notify no member of the other group.
   await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);

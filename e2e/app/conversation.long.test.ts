@@ -27,7 +27,7 @@ async function beginAnew(): Promise<void> {
   // A test that failed may have left larger text.
   await app.page.keyboard.press('Control+0');
   await resize(1280, 820);
-  await expect.poll(() => app.statusLine()).toContain(t.situation.established.first);
+  await expect.poll(() => app.statusLine()).toContain(t.situation.established.onlyYou);
 }
 
 async function resize(width: number, height: number): Promise<void> {

@@ -10,7 +10,7 @@ import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { expectSameConversation, openThree } from './three-people.ts';
 import { settled } from './settled.ts';
-import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
+import { ANY_NUMBER, like } from './text-patterns.ts';
 
 test(
   'three members see the same numbered messages, quit one after the other, and reconnect',
@@ -30,9 +30,7 @@ test(
     await expectSameConversation([ada, ben, cleo], said);
     await settled([ada, ben, cleo], { leader: 3 });
     for (const app of [ada, ben, cleo]) {
-      await expect
-        .poll(() => app.statusLine())
-        .toMatch(like(t.situation.established.allSent([ANY, ANY])));
+      await expect.poll(() => app.statusLine()).toContain(t.situation.members(3, 3));
     }
     await ada.saveScreenshots('conversation');
     expect([ada, ben, cleo].flatMap((app) => app.complaints)).toEqual([]);
@@ -45,7 +43,10 @@ test(
     await expectSameConversation([ada, ben], said);
     await ada.saveScreenshots('leader-left');
     await ben.closeWindow();
-    await ada.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
+    await ada.page
+      .getByRole('banner')
+      .getByText(t.situation.members(3, 1), { exact: true })
+      .waitFor();
     await ada.say('I will bring the tickets.');
     await expect.poll(() => ada.messages('unsent')).toEqual(['I will bring the tickets.']);
     await ada.saveScreenshots('evening');
@@ -67,7 +68,7 @@ test(
     await cleoAgain.say('Not me.');
     said.push('Not me.');
     await expectSameConversation([benAgain, cleoAgain], said);
-    await cleoAgain.page.getByRole('banner').getByText(t.situation.here(2, 1)).waitFor();
+    await cleoAgain.page.getByRole('banner').getByText(t.situation.members(3, 2)).waitFor();
     await cleoAgain.saveScreenshots('morning');
 
     const adaAgain = await launcher.open({ data: ada.data });

@@ -77,7 +77,7 @@ test('a group can be started and written to with the keyboard alone', async () =
 
 test('axe finds nothing in a conversation, empty and not, with its menu and the invitation', async () => {
   await beginAnew('Lake weekend');
-  await expect.poll(() => app.statusLine()).toContain(t.situation.established.first);
+  await expect.poll(() => app.statusLine()).toContain(t.situation.established.onlyYou);
   await app.saveScreenshots('empty');
   expect(await axeViolations(app)).toEqual([]);
   await app.say('Some **light** `markdown` and https://example.org/a-link');

@@ -57,7 +57,10 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   await settled([first, back], { leader: 2 });
   await back.closeWindow();
   await expect.poll(() => first.leader()).toBe(1);
-  await first.page.getByRole('banner').getByText(t.situation.nobodyElse).waitFor();
+  await first.page
+    .getByRole('banner')
+    .getByText(t.situation.members(2, 1), { exact: true })
+    .waitFor();
   await first.say('Gone again?');
   await first.conversation.getByText(t.delivery.sending).waitFor();
   // A system shutdown shows no prompt.
@@ -68,7 +71,7 @@ test('a crashed renderer is reloaded, and the peer stays connected', async () =>
   const [port, debugging] = [await freePort(), await freePort()];
   // A debugger attached during the crash would prevent the reload.
   const app = await launcher.openDetached(debugging, words(1, port, null));
-  await expect.poll(() => app.text()).toContain(t.situation.established.first);
+  await expect.poll(() => app.text()).toContain(t.situation.established.onlyYou);
   // A failed query gives 0, which would kill the test's own process group.
   let renderer = 0;
   await expect.poll(async () => (renderer = await app.rendererPid())).toBeGreaterThan(0);

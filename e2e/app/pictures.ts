@@ -61,7 +61,7 @@ async function planTheWeekend(): Promise<AppDriver> {
   await follow(dina, 'Dina', invitation);
   await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
   await dina.kill();
-  await mia.page.getByRole('banner').getByText(t.situation.here(3, 1)).waitFor();
+  await mia.page.getByRole('banner').getByText(t.situation.members(4, 3)).waitFor();
   const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
     if (text === PHOTO) await sendPhoto(people[author], 'The view from the hut');

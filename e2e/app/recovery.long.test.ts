@@ -22,10 +22,10 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   const { peer: ben } = await startVoter(2, { name: 'Ben', invite: await inviteLinkFrom(old) });
   await old.say('I bring the laptop.');
 
-  // The offer comes on the second day.
+  // The offer comes in the second week.
   await old.page.evaluate(() => {
     const now = Date.now.bind(Date);
-    Date.now = () => now() + 86_400_000;
+    Date.now = () => now() + 7 * 86_400_000;
   });
   await old.say('What could go wrong?');
   await old.page.getByText(t.recovery.offer).waitFor();

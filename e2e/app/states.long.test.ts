@@ -28,8 +28,8 @@ afterEach(async () => {
   proxy = null;
 });
 
-const { alone, catchingUp, diverged, established, few, synchronising } = t.situation;
-const ALONE = `${alone.headline} ${alone.detail(t.or(['Ben', 'peer_2']))}`;
+const { alone, catchingUp, diverged, established, few, members, synchronising } = t.situation;
+const ALONE = `${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
 async function startPeers(...ids: readonly number[]): Promise<readonly PeerProcess[]> {
@@ -93,14 +93,12 @@ test('a member can write while alone, and the messages are sent when a peer conn
     .poll(() => row.getAttribute('aria-label'))
     .toMatch(like(`Ada, ${ANY}, ${t.delivery.sending}`));
   const composer = app.page.getByRole('form', { name: t.composer.title });
-  await expect.poll(() => composer.innerText()).toMatch(like(alone.detail(ANY)));
+  await expect.poll(() => composer.innerText()).toMatch(like(alone(ANY)));
   await app.saveScreenshots('not-sent');
 
   const back = await Promise.all([cluster.startPeer(1), cluster.startPeer(2)]);
   await expect.poll(() => app.messages('final')).toEqual(['Is anybody there?']);
-  await expect
-    .poll(() => app.statusLine())
-    .toBe(`${established.allSent(['Ben', 'peer_2'])} ${established.you}`);
+  await expect.poll(() => app.statusLine()).toBe(`${members(3, 3)} ${established.you}`);
   for (const peer of back) {
     await peer.until('the message is final', () => numbered(peer).length === 1);
     expect(numbered(peer)).toEqual(await shownNumbered(app));
@@ -112,7 +110,7 @@ test('a member can write while alone, and the messages are sent when a peer conn
   const again = await launcher.open({ data: app.data });
   await again.untilOpen();
   await expect.poll(() => again.statusLine()).toBe(ALONE);
-  const away = again.page.getByRole('list', { name: t.people.away });
+  const away = again.page.getByRole('list', { name: t.people.others });
   await expect.poll(() => away.innerText()).toContain('Ben');
   await again.say('Is anybody up?');
   await again.saveScreenshots('first-one-up');
@@ -186,7 +184,7 @@ test('catching up on a long history shows its progress', async () => {
   opened.setFaults('back', { delayMs: 0 });
   await expect
     .poll(() => app.statusLine(), { timeout: LONG_MS })
-    .toBe(`${established.allSent(['peer_7'])} ${established.other('peer_7')}`);
+    .toBe(`${members(2, 2)} ${established.other('peer_7')}`);
   await expect.poll(() => bar.count()).toBe(0);
   const end = async () => (await app.messages('final')).at(-1);
   await expect.poll(end).toMatch(/^3000 and so on/);
@@ -209,7 +207,7 @@ test('a joining member can write at once, and the window explains why others hav
   two.send({ cmd: 'send', text: 'Welcome!' });
   const both = ['Hello, I am new here.', 'Welcome!'];
   await expect.poll(() => app.messages('provisional')).toEqual(both);
-  await expect.poll(() => app.statusLine()).toBe(`${few.headline(['peer_2'])} ${few.detail}`);
+  await expect.poll(() => app.statusLine()).toBe(`${members(3, 2)} ${few}`);
   const row = app.page.locator('article[data-state=provisional]');
   expect(await row.locator('.row-number').allInnerTexts()).toEqual(['', '']);
   await app.saveScreenshots('too-few');
@@ -223,7 +221,7 @@ test('a joining member can write at once, and the window explains why others hav
   const all = async () => (await app.messages('final')).at(-1)?.startsWith('900 ');
   await expect.poll(all).toBe(true);
   await two.kill();
-  await expect.poll(() => app.statusLine()).toContain(alone.headline);
+  await expect.poll(() => app.statusLine()).toMatch(like(alone(ANY)));
 
   // Only this window has the entries that peer 3 missed. Peer 3 reaches it over a slow connection, with a long timeout.
   const opened = await ChaosProxy.open(() => ({ host: '127.0.0.1', port }));
@@ -241,7 +239,7 @@ test('a joining member can write at once, and the window explains why others hav
   await app.saveScreenshots('synchronising');
   await expect
     .poll(() => app.statusLine(), { timeout: LONG_MS })
-    .toBe(`${established.allSent(['peer_3'])} ${established.other('peer_3')}`);
+    .toBe(`${members(3, 2)} ${established.other('peer_3')}`);
   await expect.poll(() => app.leader()).toBe(3);
 });
 

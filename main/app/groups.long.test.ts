@@ -301,7 +301,7 @@ describe('stored groups', () => {
     windowSession.select('other');
     expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
       conversation: { rows: [{ text: 'text 1' }] },
-      unread: null,
+      unread: { count: 1, first: 1, isFirstVisit: true },
     });
     expect(node.closed).toBe(0);
     manager.get('other')?.readState.markRead({ seq: 1 });

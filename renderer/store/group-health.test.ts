@@ -9,53 +9,45 @@ const silent = { suspected: true } as const;
 const unled = { established: false, leader: null } as const;
 
 const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, sentence: string])[] = [
-  [
-    {},
-    'established',
-    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
-  ],
+  [{}, 'established', 'Chiara’s computer leads: it numbers the messages.'],
   [
     { id: 3, key: keyOf(3), role: 'leader', peers: [peer(1), peer(2)] },
     'established',
-    'You, Ann and Ben Okafor are online. Your computer leads: it numbers the messages.',
+    'Your computer leads: it numbers the messages.',
   ],
   [
     // There is no other member yet.
     { leader: 1, role: 'leader', voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
     'established',
-    'Nobody else is here yet. People who join later can read what you write now.',
+    'People who join later can read what you write now.',
   ],
   [
     // This peer is a quorum by itself, but the others don't receive new messages.
     { leader: 1, role: 'leader', voters: [1], peers: [peer(2, gone), peer(3, gone)] },
     'alone',
-    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+    'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
     { pending: 1, peers: [peer(2, gone), peer(3)] },
     'established',
-    '1 message is on its way. Chiara’s computer leads: it numbers the messages.',
+    'Chiara’s computer leads: it numbers the messages.',
   ],
-  [
-    { pending: 1200 },
-    'established',
-    '1,200 messages are on their way. Chiara’s computer leads: it numbers the messages.',
-  ],
+  [{ pending: 1200 }, 'established', 'Chiara’s computer leads: it numbers the messages.'],
   [
     { established: false, leader: 1, role: 'leader', peers: [peer(2, gone), peer(3, gone)] },
     'alone',
-    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+    'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
     { ...unled, peers: [peer(2, silent), peer(3, gone)] },
     'alone',
-    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+    'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
     // A new member whose only contact has gone offline.
     { ...unled, voters: [], peers: [peer(2, gone)] },
     'alone',
-    'Nobody else is here. Your messages are sent as soon as Ben Okafor or Chiara is back.',
+    'Your messages are sent as soon as Ben Okafor or Chiara is back.',
   ],
   [
     { ...unled, voters: [], peers: [peer(2)] },
@@ -70,7 +62,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       peers: [peer(2), peer(3, gone), peer(4, gone), peer(5, gone)],
     },
     'few',
-    'You and Ben Okafor are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     // Ann is online with a new member, but there is no quorum without Ben.
@@ -82,7 +74,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       members: [1, 2, 3].map((id) => ({ ...member(id), voter: id < 3 })),
     },
     'few',
-    'You and Chiara are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     // Either of the two offline voters completes the quorum.
@@ -93,7 +85,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id < 4 })),
     },
     'few',
-    'You and Dmitri are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     // Dmitri completes the quorum that Ann knows, but he, Ben and Chiara may have removed her from the voter set.
@@ -105,13 +97,13 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       members: [1, 2, 3, 4, 5].map((id) => ({ ...member(id), voter: id < 5 })),
     },
     'few',
-    'You and Edda are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     // A new member outside the voter set, with two of five voters online.
     { established: false, leader: 3, voters: [2, 3, 4, 5, 6], peers: [peer(2), peer(3)] },
     'few',
-    'You, Ben Okafor and Chiara are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     {
@@ -122,7 +114,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       members: [1, 2, 3, 4].map((id) => ({ ...member(id), voter: id === 4 })),
     },
     'few',
-    'You and 3 others are online. The others catch up when one of you is online, too.',
+    'The others catch up when one of you is online, too.',
   ],
   [
     {
@@ -135,7 +127,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
       leader: 2,
     },
     'established',
-    'You and Ben Okafor are online. Ben Okafor’s computer leads: it numbers the messages.',
+    'Ben Okafor’s computer leads: it numbers the messages.',
   ],
   [
     { role: 'candidate', ...unled },
@@ -171,7 +163,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [
     { progress: { at: 9, target: 9 } },
     'established',
-    'You, Ben Okafor and Chiara are online. Chiara’s computer leads: it numbers the messages.',
+    'Chiara’s computer leads: it numbers the messages.',
   ],
   [
     { diverged: true, progress: { at: 1, target: 9 } },
@@ -183,15 +175,16 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
 
 test.each(cases)('case %#', (part, kind, sentence) => {
   const situation = describeGroupHealth(status(part));
-  const words = `${situation.headline} ${situation.detail}`;
+  const { detail, headline, label } = situation;
+  const words = headline === label ? detail : `${headline} ${detail}`;
   expect({ kind: situation.kind, sentence: words }).toEqual({ kind, sentence });
 });
 
 describe('labels and hints', () => {
   test.each([
-    [{}, 'calm', '3 online', ''],
-    [{ peers: [peer(2, gone), peer(3)] }, 'calm', '2 online, 1 away', ''],
-    [{ progress: { at: 12_400, target: 80_000 } }, 'busy', 'Catching up 15%', ''],
+    [{}, 'calm', '3 members, 3 online', ''],
+    [{ peers: [peer(2, gone), peer(3)] }, 'calm', '3 members, 2 online', ''],
+    [{ progress: { at: 12_400, target: 80_000 } }, 'busy', 'Loading earlier messages… 15%', ''],
     [
       { diverged: true },
       'alarm',
@@ -201,19 +194,19 @@ describe('labels and hints', () => {
     [
       { ...unled, peers: [] },
       'waiting',
-      'Nobody else is here',
+      '3 members',
       'Your messages are sent as soon as Ben Okafor or Chiara is back.',
     ],
     [
       { established: false, leader: 2, voters: [1, 2, 3, 4, 5], peers: [peer(2)] },
       'calm',
-      '2 online, 1 away',
-      'Whoever is online sees your messages at once. The others get them later.',
+      '3 members, 2 online',
+      '',
     ],
     [
       { id: 1, leader: 1, voters: [1], peers: [], members: [{ ...member(1), voter: true }] },
       'calm',
-      'Only you so far',
+      '1 member',
       '',
     ],
   ] as const)('tone, label and hint %#', (part, tone, label, composerHint) => {
@@ -239,9 +232,6 @@ describe('the delay before a state is shown', () => {
     shown: PeerStatus | null,
     ms: number,
   ])[] = [
-    ['a pending message', status({ pending: 1 }), calm, passing],
-    ['another one, when that is shown', status({ pending: 2 }), status({ pending: 1 }), 0],
-    ['everything final again', calm, status({ pending: 1 }), 0],
     ['an election', electing, calm, passing],
     ['an election that goes on', electing, electing, 0],
     ['what follows it', status({ established: false }), electing, passing],

@@ -30,11 +30,11 @@ export interface GroupHealth {
   readonly tone: HealthTone;
   /** A few words for the header. */
   readonly label: string;
-  /** A short sentence that names the leader, or says why there is none. */
+  /** A short sentence about a change or a fault; otherwise the label. */
   readonly headline: string;
-  /** The consequence for the user. */
+  /** The consequence for the user; empty if there is none. */
   readonly detail: string;
-  /** What the composer says about new messages; empty when they become final at once. */
+  /** What the composer says about new messages; empty unless they stay on this device. */
   readonly composerHint: string;
   readonly progress: Progress | null;
   /** Delay before this state is shown, milliseconds, since it is often short-lived. */
@@ -43,7 +43,7 @@ export interface GroupHealth {
 
 type Progress = NonNullable<PeerStatus['progress']>;
 
-/** An election or a commit usually completes within this time, too fast to be worth showing. */
+/** An election usually completes within this time, too fast to be worth showing. */
 const TRANSIENT_MS = 300;
 
 /** Grace period at start, while the connections to the other peers are established. */
@@ -54,30 +54,15 @@ const DEFAULTS = { composerHint: '', progress: null, displayDelayMs: TRANSIENT_M
 /** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
 type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
 
-/** `isPage`: a browser, which may have no connection although the others are online. */
-export function describeGroupHealth(status: PeerStatus, isPage = false): GroupHealth {
-  const health = { ...DEFAULTS, ...describeConnections(status) };
+/** `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. */
+export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): GroupHealth {
+  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen) };
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
-  if (health.kind === 'alone' && canLeaveMail(status)) {
-    const words = { detail: t.mailbox.alone, ...(isPage && describeUnconnected(status)) };
-    return { ...health, ...words, tone: 'calm', composerHint: '' };
-  }
-  return health.kind === 'few' && usesMailbox(status) ? { ...health, composerHint: '' } : health;
-}
-
-/** For a browser without connections: shows the member count or the kind of chat, since presence is unknown. */
-function describeUnconnected(
-  status: PeerStatus,
-): Pick<GroupHealth, 'detail' | 'headline' | 'label'> {
-  const { away, here } = peopleOf(status);
-  const members = t.browser.members(here.length + away.length);
-  return {
-    label: status.direct === undefined ? members : t.direct.label,
-    headline: t.browser.unconnected,
-    detail: t.browser.unconnectedDetail,
-  };
+  const isNormal =
+    health.kind === 'alone' ? canLeaveMail(status) : health.kind === 'few' && usesMailbox(status);
+  return isNormal ? { ...health, tone: 'calm', detail: '', composerHint: '' } : health;
 }
 
 /** A direct chat without the other person; null for any other group. */
@@ -97,7 +82,7 @@ function describeLoneChat(
     : null;
 }
 
-function describeConnections(status: PeerStatus): HealthCase {
+function describeConnections(status: PeerStatus, partnerSeen: string): HealthCase {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
@@ -106,26 +91,18 @@ function describeConnections(status: PeerStatus): HealthCase {
   const quorum = viewQuorum(status);
   const { away, here } = peopleOf(status);
   const others = here.filter((person) => !person.isSelf);
-  const partnerIs = others.length > 0 ? t.status.online : t.status.away;
-  const label = status.direct === undefined ? whoIsHere(here.length, away.length) : partnerIs;
+  const partnerIs = others.length > 0 ? t.status.online : partnerSeen || t.direct.label;
+  const label =
+    status.direct === undefined
+      ? t.situation.members(here.length + away.length, here.length)
+      : partnerIs;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (away.length > 0 || !status.established)) return alone(label, away);
   if (status.established) return established(status, label, others);
   if (status.voters.length === 0) return opening(label);
   if (status.synchronising) return synchronising(status, label);
-  if (!quorum.isQuorum) return few(others, label);
+  if (!quorum.isQuorum) return few(label);
   return status.leader === null ? electing(label) : takingOver(status, label);
-}
-
-/** “3 online, 1 away”. */
-function whoIsHere(here: number, away: number): string {
-  if (here <= 1) return away === 0 ? t.situation.onlyYou : t.situation.nobodyElse;
-  return t.situation.here(here, away);
-}
-
-/** “Ben” and “Chiara”, or “3 others”. */
-function namesOf(others: readonly Person[]): readonly string[] {
-  return others.length <= 2 ? others.map(({ name }) => name) : [t.situation.others(others.length)];
 }
 
 function diverged(): HealthCase {
@@ -159,13 +136,12 @@ function removed(by: string, { key, members }: PeerStatus): HealthCase {
 }
 
 function alone(label: string, away: readonly Person[]): HealthCase {
-  const { headline } = t.situation.alone;
-  const detail = t.situation.alone.detail(awaitedAmong(away));
+  const detail = t.situation.alone(awaitedAmong(away));
   return {
     kind: 'alone',
     tone: 'waiting',
     label,
-    headline,
+    headline: label,
     detail,
     composerHint: detail,
     displayDelayMs: CONNECT_GRACE_MS,
@@ -177,26 +153,18 @@ function opening(label: string): HealthCase {
   return { kind: 'opening', tone: 'busy', label, ...t.situation.opening };
 }
 
-/** No quorum. Each message's tick says which members are needed. */
-function few(others: readonly Person[], label: string): HealthCase {
-  const words = t.situation.few;
-  return {
-    kind: 'few',
-    tone: 'calm',
-    label,
-    headline: words.headline(namesOf(others)),
-    detail: words.detail,
-    composerHint: words.composer,
-  };
+/** Others are online, but no quorum. */
+function few(label: string): HealthCase {
+  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.situation.few };
 }
 
 function catchingUp(progress: Progress): HealthCase {
   const { at, target } = progress;
-  const { detail, headline, label } = t.situation.catchingUp;
+  const { detail, headline } = t.situation.catchingUp;
   return {
     kind: 'catching-up',
     tone: 'busy',
-    label: label(Math.floor((at / target) * 100)),
+    label: t.conversation.earlierLoading(Math.floor((at / target) * 100)),
     headline,
     detail: detail(at, target),
     progress,
@@ -218,24 +186,22 @@ function synchronising(status: PeerStatus, label: string): HealthCase {
     label,
     headline,
     detail: words.detail,
-    composerHint: t.situation.waits,
   };
 }
 
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
   const isOnlyMember = others.length === 0;
-  const { id, leader, pending } = status;
+  const { id, leader } = status;
   const words = t.situation.established;
   const whoLeads = leader === null ? words.nobody : words.other(nameOf(status, leader));
-  const allSent = isOnlyMember ? words.first : words.allSent(namesOf(others));
   const order = leader === id ? words.you : whoLeads;
   return {
     kind: 'established',
     tone: 'calm',
     label,
-    headline: pending === 0 ? allSent : words.sending(pending),
+    headline: label,
     detail: isOnlyMember ? words.onlyYou : order,
-    displayDelayMs: pending === 0 ? 0 : TRANSIENT_MS,
+    displayDelayMs: 0,
   };
 }
 
@@ -248,7 +214,6 @@ function takingOver(status: PeerStatus, label: string): HealthCase {
     label,
     headline: leader === null || leader === status.id ? you : other(nameOf(status, leader)),
     detail: t.situation.goOn,
-    composerHint: t.situation.waits,
   };
 }
 
@@ -259,7 +224,6 @@ function electing(label: string): HealthCase {
     label,
     headline: t.situation.electing,
     detail: t.situation.goOn,
-    composerHint: t.situation.waits,
   };
 }
 

@@ -255,6 +255,41 @@ describe('the unread divider', () => {
       expect(after(opened(9, read), ...here, ...events).attention.dividerPlace).toBe(dividerPlace);
     });
 
+    const admitted = (part: object) =>
+      status({ mailbox, peers: [], leader: null, members: [{ ...member(1), ...part }] });
+
+    test.each([
+      ['pending', { admittedAt: 55 }, [mail('a', 50), mail('b', 60)], 11],
+      ['final', { joined: 5, admitted: 5 }, [mail('a', 50)], 10],
+      ['final, and so are they', { joined: 10, admitted: 10 }, [missed(10, 11)], 11],
+    ])(
+      'a first visit opens at the messages after an admission that is %s',
+      (_, part, events, at) => {
+        const joined: ChatEvent = { kind: 'status-changed', payload: admitted(part) };
+        const { attention } = after(opened(9, null), joined, come(100), lookAt, ...events);
+        expect(attention).toMatchObject({ dividerPlace: at, returning: true });
+      },
+    );
+
+    test('the same if they are already in the snapshot', () => {
+      const loaded = snapshot({
+        status: admitted({ admittedAt: 2 }),
+        conversation: conversationOf(textRows(1, 9)),
+        pending: [letter('a', 1), letter('b', 3)],
+        unread: { count: 0, first: null, mentions: 0, pending: ['a', 'b'], isFirstVisit: true },
+      });
+      const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
+      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, returning: true });
+    });
+
+    test.each([
+      [100_000, 10],
+      [170_000, null],
+    ])('without a mailbox, a pending message of the time %i gets the divider %s', (sentAt, at) => {
+      const { attention } = after(opened(9, 9), come(200_000), lookAt, mail('a', sentAt));
+      expect(attention.dividerPlace).toBe(at);
+    });
+
     test('pending and unread when the group is opened', () => {
       const loaded = snapshot({
         conversation: conversationOf(textRows(1, 9)),

@@ -357,16 +357,19 @@ function unsentIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
 
 /** The read state for a snapshot. */
 function attentionAt(
-  { unread }: GroupSnapshot,
+  { status, unread }: GroupSnapshot,
   conversation: ChatState['conversation'],
 ): AttentionState {
   const { foldedPending, places } = conversation;
   if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
   const { count, first } = unread;
   const ids = new Set(unread.pending);
-  const pending = foldedPending.rows.filter(({ id }) => ids.has(id));
+  const opening = { ...NOTHING_SEEN, firstVisit: unread.isFirstVisit === true };
+  const pending = foldedPending.rows.filter(
+    (row) => ids.has(row.id) && !isHistory({ attention: opening, status }, row),
+  );
   const attention = {
-    ...NOTHING_SEEN,
+    ...opening,
     seen: first === null ? places : first - 1,
     dividerPlace: first,
     dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
@@ -463,34 +466,45 @@ function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): Ch
   const read = messages.filter(({ isRead }) => isRead === true);
   const known = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const arrived = conversation.foldedPending.rows.filter(
-    ({ author, id, isDetached, sentAt }) =>
-      author !== self && !known.has(id) && !(isDetached === true && isHistory(state, sentAt)),
+    (row) =>
+      row.author !== self &&
+      !known.has(row.id) &&
+      !(row.isDetached === true && isHistory(state, row)),
   );
   const next = attentionAfterOrdered(state, arrived);
   const attention = withDividerPlaced(next, conversation, { before: state, self, arrived });
   return { ...state, conversation, attention };
 }
 
-/** Whether a message was written before the end of the user's first visit. */
-function isHistory({ attention }: ChatState, sentAt: number): boolean {
-  return attention.firstVisit && sentAt < (attention.leftAt ?? Infinity);
+/** Whether a pending message that arrives during the user's first visit was written before the user's admission. */
+function isHistory(
+  { attention, status }: Pick<ChatState, 'attention' | 'status'>,
+  { isDetached, sentAt }: PendingMessageRow,
+): boolean {
+  if (!attention.firstVisit) return false;
+  const self = status?.members.find(({ key }) => key === status.key);
+  // Pending messages follow a final admission in the log. Detached ones have no position.
+  if (self?.admitted !== undefined && isDetached !== true) return false;
+  return sentAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
 }
 
-/** Mail may arrive after the user has returned, so only its timestamp shows that it was missed. */
-function isMissedMail(state: ChatState, sentAt: number): boolean {
-  const { attention, status } = state;
-  if (status === null || !usesMailbox(status) || isHistory(state, sentAt)) return false;
-  return sentAt < (attention.cameAt ?? (isAlone(status) ? Infinity : 0));
+/** A message over a connection that is this much older than the user's visit has waited for it, milliseconds. */
+const WAITED_MS = 60_000;
+
+/** A message may arrive after the user has returned, so only its timestamp shows that it was missed. */
+function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number): boolean {
+  if (status === null) return false;
+  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - WAITED_MS;
+  return sentAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
 }
 
 function attentionAfterOrdered(
   state: ChatState,
   incoming: readonly PendingMessageRow[],
 ): AttentionState {
-  const { attention, status } = state;
+  const { attention } = state;
   const { dividerPlace, isDividerStale, looking, unseen } = attention;
-  if (looking && !usesMailbox(status)) return attention;
-  const missed = incoming.find(({ sentAt }) => isMissedMail(state, sentAt));
+  const missed = incoming.find((row) => !isHistory(state, row) && isMissed(state, row.sentAt));
   const returning = attention.returning || missed !== undefined;
   if (incoming[0] === undefined || (looking && !returning)) return attention;
   const first = looking ? missed : incoming[0];
@@ -512,13 +526,10 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
     ({ seq }) => !attention.firstVisit || seq > joined,
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
-  // A user who has just joined has missed nothing.
-  const missed =
-    attention.firstVisit && attention.leftAt === null
-      ? undefined
-      : unseen.find(
-          ({ sentAt = Infinity, seq }) => seq <= change.missedTo || isMissedMail(state, sentAt),
-        );
+  const missed = unseen.find(
+    ({ sentAt = Infinity, seq }) =>
+      seq <= change.missedTo || (usesMailbox(state.status) && isMissed(state, sentAt)),
+  );
   const returning = attention.returning || missed !== undefined;
   // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =

@@ -1,10 +1,17 @@
 /** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
-import type { PeerStatus } from '../../shared/model.ts';
+import type { PeerId, PeerStatus } from '../../shared/model.ts';
 import { formatTime } from '../text/dates.ts';
 import { isDhtAddress } from '../text/reach.ts';
 import type { ChatState } from './chat-state.ts';
-import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
+import {
+  authorName,
+  hasTypedIds,
+  isLearner,
+  nameOf,
+  titleUnreadCount,
+  withId,
+} from './selectors.ts';
 
 export function describeRole(status: PeerStatus): string {
   const { diverged, established, role } = status;
@@ -13,11 +20,17 @@ export function describeRole(status: PeerStatus): string {
   return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
 }
 
-/** “Ben (id 3)”, “you (id 1)” or “nobody”. */
+/** “Ben (id 3)”, or “Ben” where nobody typed an id. */
+export function describePeer(status: PeerStatus, id: PeerId): string {
+  return hasTypedIds(status) ? withId(status, id) : nameOf(status, id);
+}
+
+/** Like {@link describePeer}, or “you” or “nobody”. */
 export function describeLeader(status: PeerStatus): string {
   const { id, leader } = status;
   if (leader === null) return t.hood.nobody;
-  return leader === id ? t.hood.youAre(id) : withId(status, leader);
+  if (leader !== id) return describePeer(status, leader);
+  return hasTypedIds(status) ? t.hood.youAre(id) : t.words.you;
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */
@@ -33,7 +46,8 @@ export function describeTakeover(status: PeerStatus): string {
   if (status.takeover === undefined) return '';
   const { at, id } = status.takeover;
   const who = id === status.id ? null : nameOf(status, id);
-  return t.status.takeover(who, at === null ? null : formatTime(at));
+  const words = hasTypedIds(status) ? t.status.takeover : t.status.takeoverWithoutId;
+  return words(who, at === null ? null : formatTime(at));
 }
 
 /** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */

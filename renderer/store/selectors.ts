@@ -1,7 +1,9 @@
 /** Selectors for members, names and unread counts. Pure. */
+import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
+  APP_FOUNDER_ID,
   isCurrentMember,
   isLive,
   type MemberEntry,
@@ -11,15 +13,13 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { usesMailbox } from '../../shared/mailbox/reach.ts';
 import { displayNamesOf, namesakesIn } from '../../shared/names.ts';
 import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import { formatSince } from '../text/dates.ts';
+import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
-import { finalRowAt } from './conversation/conversation.ts';
 
 /** Maximum number of alternatives named when any one member is enough. */
 const AWAITED_MAX = 2;
@@ -27,7 +27,13 @@ const AWAITED_MAX = 2;
 /** The display name for a peer id: “Ben”, “Ben (2)” for a duplicate name, or “Peer 3” for an unknown member. */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
-  return member === undefined ? `Peer ${id}` : authorName(status, member.key);
+  if (member !== undefined) return authorName(status, member.key);
+  return status === null || hasTypedIds(status) ? `Peer ${id}` : t.people.newcomer;
+}
+
+/** Whether the group's ids were chosen by people. Those that the app has drawn mean nothing to the user. */
+export function hasTypedIds({ members }: PeerStatus): boolean {
+  return !members.some(({ id }) => id === APP_FOUNDER_ID);
 }
 
 /**
@@ -117,52 +123,24 @@ export function deviceName(status: PeerStatus, key: PeerKey): string {
   return hasOthers ? t.people.deviceOf(name) : name;
 }
 
-/** A member's read status as text; empty if it is unknown. */
-export function describeReadStatus(
-  { conversation, presence, status }: ChatState,
-  who: PersonKey,
-): string {
-  const seq = readPositionOf({ presence, status }, who);
-  const last = finalRowAt(conversation, conversation.places)?.seq;
-  if (seq === 0 || last === undefined) return '';
-  // By mail, a member may have read pending messages, which read receipts don't cover.
-  const hasReadSome = status?.mailbox === undefined ? t.people.hasReadSome : '';
-  if (seq < last) return hasReadSome;
-  const waiting = conversation.foldedPending.rows.filter(({ author }) => author !== who);
-  if (waiting.length === 0) return t.people.hasReadAll;
-  // Read receipts cover only final messages. An online member may also have read provisional ones.
-  const isHere = status !== null && peopleOf(status).here.some(({ key }) => key === who);
-  return isHere && waiting.every(({ n }) => n !== null) ? '' : hasReadSome;
+/** When any of a person's devices was last connected or active by mail, milliseconds since 1970; 0 if never. */
+export function lastSeenAt({ presence, status }: ChatState, who: PersonKey): number {
+  const known = deviceKeysOf(status, who).flatMap((key) => presence.lastSeen[key] ?? []);
+  return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
-/** A member's last-seen text: “since yesterday”. Empty if the member is online or was never seen. */
-export function describeAbsence(
-  { presence, status }: ChatState,
-  { isHere, key }: Person,
-  now: number,
-): string {
-  const at = Math.max(...deviceKeysOf(status, key).map((one) => presence.lastSeen[one]?.at ?? 0));
-  return isHere || at === 0 ? '' : t.people.since(formatSince(at, now));
+/** “last seen yesterday”; empty for a person who was never seen. */
+export function describeLastSeen(state: ChatState, who: PersonKey, now: number): string {
+  const at = lastSeenAt(state, who);
+  if (at === 0) return '';
+  const { today, earlier } = t.people.lastSeen;
+  return (dayOf(at) === dayOf(now) ? today : earlier)(formatSince(at, now));
 }
 
-/** Number of final rows that are searched for a member's last message. */
-const ACTIVITY_ROWS = 100;
-
-/**
- * When a member last wrote, if that was by mail after the last connection; otherwise null. Milliseconds since 1970.
- */
-export function lastActiveByMail(
-  { conversation, presence, status }: ChatState,
-  who: PersonKey,
-): number | null {
-  if (!usesMailbox(status)) return null;
-  const final = Array.from({ length: Math.min(ACTIVITY_ROWS, conversation.places) }, (_, back) =>
-    finalRowAt(conversation, conversation.places - back),
-  ).filter((row) => row?.kind === 'text');
-  const theirs = [...final, ...conversation.pending].filter(({ author }) => author === who);
-  const at = theirs.reduce((latest, { sentAt }) => Math.max(latest, sentAt), 0);
-  const isAfter = (key: PeerKey): boolean => at > (presence.lastSeen[key]?.at ?? 0);
-  return deviceKeysOf(status, who).every(isAfter) ? at : null;
+/** {@link describeLastSeen} for the other person of a direct chat; empty in any other group. */
+export function describePartnerLastSeen(state: ChatState, now: number): string {
+  const partner = state.status?.direct === undefined ? null : partnerOf(state.status);
+  return partner === null ? '' : describeLastSeen(state, partner.key, now);
 }
 
 /** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */

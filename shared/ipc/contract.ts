@@ -378,6 +378,8 @@ export interface Unread {
   readonly mentions: number;
   /** The unread pending messages, which the other fields leave out. Absent if there are none. */
   readonly pending?: readonly MessageId[];
+  /** The user has never viewed the group here, so `pending` may include messages from before the admission. */
+  readonly isFirstVisit?: true;
 }
 
 /** What is known of a final message beyond its row. */
@@ -434,6 +436,8 @@ export interface LastSeen {
    * wrote at any time. Milliseconds since 1970; absent if there was none.
    */
   readonly aliveAt?: number | undefined;
+  /** When they last wrote a record, sent a read mark by mail, or were online through another member. Milliseconds since 1970. */
+  readonly activeAt?: number | undefined;
 }
 
 /** The target of a draft: a message that it replies to or edits. */

@@ -53,7 +53,7 @@ export interface MailboxStatus {
   readonly fileServers?: readonly string[];
   /** This peer is exchanging a file or a history with the servers. */
   readonly isTransferring?: true;
-  /** While the history is being loaded from a file server: how much is done, from 0 to 1. */
+  /** From the offer of a history until it is loaded from a file server: how much is done, from 0 to 1. */
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;

@@ -2,6 +2,7 @@
  * The protocol's tunable parameters, each with its unit and rationale. `validateConfig` checks the constraints between
  * them at startup, so a bad combination fails with a named error instead of slowing the group down.
  */
+import { APP_FOUNDER_ID } from '../model.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { PeerId } from './types.ts';
 
@@ -109,7 +110,7 @@ export const defaultConfig: ProtocolConfig = {
   yieldMaxMs: 60_000,
   yieldResetMs: 300_000,
   newcomerMs: 3_600_000,
-  appFounderId: 1_000_000,
+  appFounderId: APP_FOUNDER_ID,
   leadAfterMs: null,
   resubmitMs: 2_000,
   evictAfterMs: 30_000,

@@ -331,11 +331,15 @@ export class Conversation {
     return this.#ordered;
   }
 
-  /** The unread messages in the current view; null if the user has never viewed the group here. */
+  /** The unread messages in the current view; null if there are none, and the user has never viewed the group here. */
   get unread(): Unread | null {
-    if (!this.#hasViewed) return null;
     const pending = this.#unreadPending.map(({ id }) => id);
-    return { ...(this.#unreadInTopic ?? this.#unread), ...(pending.length > 0 && { pending }) };
+    const unread = {
+      ...(this.#unreadInTopic ?? this.#unread),
+      ...(pending.length > 0 && { pending }),
+    };
+    if (this.#hasViewed) return unread;
+    return unread.count + pending.length > 0 ? { ...unread, isFirstVisit: true } : null;
   }
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */

@@ -1,7 +1,7 @@
 /** Translates one group's message and file events into renderer events, notifications and evidence of members' activity. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
-import type { PeerEvent, PeerStatus, PendingMessage } from '../../../shared/model.ts';
+import type { PeerEvent, PeerKey, PeerStatus, PendingMessage } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
 import { holderOf, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -37,6 +37,7 @@ interface SessionParts {
   readonly presences: PresenceTracker;
   readonly readMarkSync: ReadMarkSync;
   readonly readState: ReadState;
+  readonly clockOffsetOf: (device: PeerKey) => number;
 }
 
 export class EventTranslator {
@@ -60,6 +61,7 @@ export class EventTranslator {
     }
     conversation?.addFinal(entries);
     this.#noteAuthors(entries);
+    this.#noteWriting(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
     if (own !== undefined) this.#noteOrdered({ seq: own.seq });
   }
@@ -87,6 +89,7 @@ export class EventTranslator {
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
     const { author, id, n } = event.message;
     if (n !== null) this.#noteAuthors([event.message]);
+    this.#noteWriting([event.message]);
     const status = this.#group.lastStatus;
     if (n !== null && status !== null && author === selfOf(status))
       this.#noteOrdered({ ids: [id] });
@@ -120,6 +123,14 @@ export class EventTranslator {
     const status = this.#group.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
     this.#group.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
+  }
+
+  /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
+  #noteWriting(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+    const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
+    for (const [device, sentAt] of newest)
+      if (device !== this.#group.lastStatus?.key)
+        this.#group.presences.noteActive(device, sentAt - this.#group.clockOffsetOf(device));
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {

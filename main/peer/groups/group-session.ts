@@ -397,6 +397,8 @@ export class GroupSession implements GroupHandlers {
           this.traceSharing.receive(who, frame);
         else this.presences.receive(who, frame);
       },
+      mailed: (who: PeerKey, at: number, hasReadMark: boolean) =>
+        this.presences.noteLetter(who, at - this.clockOffsetOf(who), hasReadMark),
     };
     const listener: GroupOpenerListener = {
       onStarted: (peer) => this.traceSharing.attach(peer),
@@ -480,6 +482,11 @@ export class GroupSession implements GroupHandlers {
     const reported = this.#peerIfOpen()?.status();
     const status = reported && this.withKnownDeparture(reported);
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
+  }
+
+  /** How far a device's clock is known to be ahead, milliseconds. */
+  clockOffsetOf(device: PeerKey): number {
+    return this.#stored()?.clocks?.[device] ?? 0;
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */

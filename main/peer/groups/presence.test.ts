@@ -126,3 +126,23 @@ test('what a leader has committed stays known if it goes before its next heartbe
   presences.noteLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
 });
+
+test.each([
+  ['a letter of an hour ago', {}, -3_600_000, -3_600_000],
+  ['a letter from a clock that is ahead', {}, 3_600_000, 0],
+  ['a letter of a member without read receipts', { hasReadMark: false }, 0, null],
+  ['a letter to a user without read receipts', { showReading: false }, 0, null],
+])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
+  const changed = vi.fn();
+  const presences = new PresenceTracker({
+    ...{ settings: () => ({ ...DEFAULT_SETTINGS, showReading }), readTo: () => 0, known: {} },
+    ...{ show: () => undefined, remember: () => undefined, changed },
+  });
+  presences.noteLetter('ben', Date.now() + sent, hasReadMark);
+  // Mail arrives in any order.
+  presences.noteLetter('ben', Date.now() - 86_400_000, hasReadMark);
+  expect(presences.view.lastSeen['ben']?.activeAt).toBe(
+    seen === null ? undefined : Date.now() + seen,
+  );
+  expect(changed).toHaveBeenCalledTimes(seen === null ? 0 : 1);
+});

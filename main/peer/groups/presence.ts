@@ -76,8 +76,9 @@ export class PresenceTracker {
     this.#people = new Map(Object.entries(options.known));
     // Stored times may lie in the future if the clock was wrong.
     const now = Date.now();
-    for (const [key, { at, aliveAt = 0 }] of this.#people) {
+    for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
       this.#note(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
+      if (activeAt > now) this.#note(key, { activeAt: now });
     }
   }
 
@@ -88,7 +89,8 @@ export class PresenceTracker {
       writing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
       readOwnTo: showReading ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
-      lastSeen: this.#ofEach(({ aliveAt, at, holds, storedTo }) => ({
+      lastSeen: this.#ofEach(({ activeAt, aliveAt, at, holds, storedTo }) => ({
+        activeAt,
         aliveAt,
         at,
         holds,
@@ -152,6 +154,8 @@ export class PresenceTracker {
     const heard = [...this.#here, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
     this.noteAlive([...this.#online, ...heard]);
+    for (const key of this.#online)
+      if (!heard.includes(key) && !before.has(key)) this.noteActive(key, now);
     this.#online = heard;
     this.#options.remember(Object.fromEntries(this.#people));
     if (gone.length > 0) this.#options.changed();
@@ -170,6 +174,21 @@ export class PresenceTracker {
       const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
       if (now - aliveAt > LAST_SEEN_STEP_MS) this.#note(who, { aliveAt: now });
     }
+  }
+
+  /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
+  noteActive(who: PeerKey, at: number): void {
+    const activeAt = Math.min(at, Date.now());
+    // The end of a connection is recorded anyway.
+    if (this.#here.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
+    this.#note(who, { activeAt });
+    this.#options.remember(Object.fromEntries(this.#people));
+    this.#options.changed();
+  }
+
+  /** Records a member's letter. Its time tells when its sender was reading, so it counts only where read receipts are shared. */
+  noteLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
+    if (hasReadMark && this.#options.settings().showReading) this.noteActive(who, at);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */

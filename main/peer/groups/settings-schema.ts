@@ -93,6 +93,7 @@ export const groupSchema = v.object({
       readTo: number,
       readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),
+      activeAt: v.optional(number),
       holds: v.optional(v.array(v.string())),
     }),
   ),

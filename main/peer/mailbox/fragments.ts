@@ -56,6 +56,8 @@ export interface ReceivedLetter {
   readonly box: string;
   /** The ids of its events. */
   readonly events: readonly string[];
+  /** The time of one of its events, on the sender's own clock. `letter.sentAt` follows the group's fastest clock. */
+  readonly postedAt: number;
 }
 
 interface Fragment {
@@ -69,7 +71,7 @@ export class LetterAssembler {
 
   /** Returns the letter that this envelope completes, if that is well-formed and signed. */
   add(
-    { author, id: event }: Pick<RelayItem, 'author' | 'id'>,
+    { author, createdAt, id: event }: Pick<RelayItem, 'author' | 'createdAt' | 'id'>,
     { box, content }: OpenedEnvelope,
   ): ReceivedLetter | null {
     const [index = 0, count = 0] = content.subarray(ID_BYTES, HEADER_BYTES);
@@ -94,7 +96,13 @@ export class LetterAssembler {
       !verifySignature(letter.sender.key, concatBytes(CONTEXT, bytes), signature)
     )
       return null;
-    return { letter, nostr: author, box, events: all.map((fragment) => fragment.event) };
+    return {
+      letter,
+      nostr: author,
+      box,
+      events: all.map((fragment) => fragment.event),
+      postedAt: createdAt,
+    };
   }
 
   #hold(key: string, author: string, fragments: Map<number, Fragment>): void {

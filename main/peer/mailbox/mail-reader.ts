@@ -50,7 +50,7 @@ export interface MailReaderDeps {
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
   /** Called with each letter, in the turn in which its records are applied. `isNewest`: it has another member's newest receipt. */
-  readonly onLetter: (letter: Letter, isNewest: boolean) => void;
+  readonly onLetter: (letter: Letter, isNewest: boolean, postedAt: number) => void;
 }
 
 export class MailReader {
@@ -81,7 +81,7 @@ export class MailReader {
     access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
     const kept = valid
       .filter(({ letter }) => group.roster?.removed.has(letter.sender.key) !== true)
-      .map(({ events, letter }) => ({ events, letter: withSignedCheckpoints(letter) }))
+      .map((one) => ({ ...one, letter: withSignedCheckpoints(one.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const letters = kept.map(({ letter }) => letter);
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
@@ -91,7 +91,7 @@ export class MailReader {
     this.#applyRecords(letters);
     // The machine learns of the letters in the same turn: a plan that saw the records without their envelopes would post them again.
     this.#deps.state.machine.group = this.#deps.roster.view;
-    for (const { events, letter } of kept) this.#noteLetter(letter, events);
+    for (const one of kept) this.#noteLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#noteGaps(letters, fresh);
   }
@@ -161,7 +161,7 @@ export class MailReader {
   }
 
   /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
-  #noteLetter(letter: Letter, events: readonly string[]): void {
+  #noteLetter({ events, letter, postedAt }: ReceivedLetter): void {
     const { core, onLetter, state } = this.#deps;
     const { checkpoints, run } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
@@ -170,7 +170,7 @@ export class MailReader {
     const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
     const isNewest = state.machine.read(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
-    onLetter(letter, isNewest);
+    onLetter(letter, isNewest, postedAt);
   }
 
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */

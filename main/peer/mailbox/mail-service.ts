@@ -158,7 +158,7 @@ export class MailService {
       ...deps,
       roster,
       state,
-      onLetter: (letter, isNewest) => this.#onLetter(letter, isNewest),
+      onLetter: (letter, isNewest, postedAt) => this.#onLetter(letter, isNewest, postedAt),
     });
     this.blobs = new BlobService({
       ...deps,
@@ -222,11 +222,13 @@ export class MailService {
     this.wake();
   }
 
-  #onLetter(letter: Letter, isNewest: boolean): void {
+  #onLetter(letter: Letter, isNewest: boolean, postedAt: number): void {
     const [from, seq] = [letter.sender.key, letter.receipt.readTo];
     if (isNewest) this.#deps.onReadMark(from, seq);
     const { pendingReads: pending } = letter;
-    if (isNewest && (seq > 0 || pending !== undefined))
+    const hasReadMark = seq > 0 || pending !== undefined;
+    if (isNewest) this.#deps.presence?.mailed?.(from, postedAt, hasReadMark);
+    if (isNewest && hasReadMark)
       this.#deps.presence?.seen(from, { kind: 'has-read', seq, ...(pending && { pending }) });
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
     this.#owner.ringing.read(letter);

@@ -135,6 +135,8 @@ export interface PeerOptions {
     readonly readHere?: () => Seq;
     /** Receives another member's presence. */
     readonly seen: (who: PeerKey, presence: Presence) => void;
+    /** Another member has posted a letter at this time, by that member's clock. */
+    readonly mailed?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
   };
 }
 

@@ -53,7 +53,7 @@ const ACCEPT_MS = 300;
 /** Longest group title that fits into the placeholder, UTF-16 units. */
 const TITLE_LENGTH = 32;
 
-/** The composer of one topic. `hint` says why new messages stay pending; empty if they don't. */
+/** The composer of one topic. `hint` says why new messages stay on this device; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
   const files = useDraftAttachments();
   const waiting = files.filter(({ taken }) => taken === null);

@@ -1,5 +1,5 @@
-/** Hooks of the message list: window focus, the current day, and screen reader announcements. */
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
+/** Hooks of the message list: window focus, typing, the current day, and screen reader announcements. */
+import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
@@ -28,6 +28,28 @@ function subscribeFocus(onChange: () => void): () => void {
     window.removeEventListener('blur', onChange);
     document.removeEventListener('visibilitychange', onChange);
   };
+}
+
+/** The user counts as typing for this long after a key, milliseconds. */
+const TYPING_MS = 5_000;
+
+/** Returns a stable function that tells whether the user is typing a message. Sending it ends that. */
+export function useIsTyping(): () => boolean {
+  const typed = useRef<{ readonly field: HTMLTextAreaElement; readonly at: number }>(null);
+  useEffect(() => {
+    const onInput = ({ target }: Event): void => {
+      if (target instanceof HTMLTextAreaElement)
+        typed.current = { field: target, at: performance.now() };
+    };
+    document.addEventListener('input', onInput);
+    return () => document.removeEventListener('input', onInput);
+  }, []);
+  return useCallback(() => {
+    const { current } = typed;
+    return (
+      current !== null && current.field.value !== '' && performance.now() - current.at < TYPING_MS
+    );
+  }, []);
 }
 
 /**

@@ -1,17 +1,54 @@
 /** The line above the first detached message: it says why earlier messages are missing. */
+import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { isLive } from '../../../shared/model.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { lastSeenAt, peopleOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import './history-gap-line.css';
 
+/** A member may still have Lockstep open for this long after a sign of life by mail, milliseconds. */
+const STILL_OPEN_MS = 10 * 60_000;
+
+/** How much of the history is loaded, from 0 to 1; null if it is not on its way. */
+function loadedShare({ status }: ChatState): number | null {
+  if (status === null) return 0;
+  const { commit, mailbox, peers, progress } = status;
+  if (progress !== null) return Math.min(1, progress.at / Math.max(1, progress.target));
+  const hasSource = peers.some((peer) => isLive(peer) && peer.commit > commit);
+  return mailbox?.historyFraction ?? (hasSource ? 0 : null);
+}
+
+/** Until when another member may have Lockstep open, milliseconds since 1970. */
+function othersOpenUntil(state: ChatState): number {
+  if (state.status === null) return 0;
+  const { away, here } = peopleOf(state.status);
+  if (here.length > 1) return Infinity;
+  if (!usesMailbox(state.status)) return 0;
+  return Math.max(0, ...away.map(({ key }) => lastSeenAt(state, key))) + STILL_OPEN_MS;
+}
+
+/** Why earlier messages are missing. Empty while a member has Lockstep open, and yet they don't come. */
+export function useHistoryWords(): string {
+  const share = useChat(loadedShare);
+  const openUntil = useChat(othersOpenUntil);
+  const [now, setNow] = useState(Date.now);
+  useEffect(() => {
+    if (openUntil <= now || openUntil === Infinity) return undefined;
+    const timer = setTimeout(
+      () => setNow(openUntil),
+      Math.min(STILL_OPEN_MS, openUntil - Date.now()),
+    );
+    return () => clearTimeout(timer);
+  }, [now, openUntil]);
+  if (share !== null) return t.conversation.earlierLoading(Math.floor(100 * share));
+  return now < openUntil ? '' : t.conversation.earlierMissing;
+}
+
 export function HistoryGapLine() {
-  const words = useChat(({ status }) => {
-    const fraction = status?.mailbox?.historyFraction;
-    if (fraction !== undefined) return t.conversation.earlierLoading(Math.floor(100 * fraction));
-    const progress = status?.progress ?? null;
-    if (progress === null) return t.conversation.earlierMissing;
-    const share = Math.min(1, progress.at / Math.max(1, progress.target));
-    return t.conversation.earlierLoading(Math.floor(100 * share));
-  });
+  const words = useHistoryWords();
+  if (words === '') return null;
   return (
     <div className="divider divider-history-gap" role="note" aria-label={words}>
       <span>{words}</span>

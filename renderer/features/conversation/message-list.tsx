@@ -32,12 +32,13 @@ import {
   moveBand,
   startBand,
 } from '../../store/conversation/virtual-range.ts';
-import { isAlone as isAloneIn } from '../../store/selectors.ts';
+import { isAlone } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { MessagePopups } from '../message/message-popups.tsx';
 import { useSearchHighlights } from '../search/use-highlights.ts';
-import { useAnnouncement, useFocused } from './conversation-hooks.ts';
+import { useAnnouncement, useFocused, useIsTyping } from './conversation-hooks.ts';
 import { EmptyConversation } from './empty-conversation.tsx';
+import { useHistoryWords } from './history-gap-line.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
 import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
@@ -77,7 +78,6 @@ export function MessageList(props: MessageListProps) {
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { dividerPlace, returning, unseen } = useChat((state) => state.attention);
-  const isAlone = useChat(({ status }) => status !== null && isAloneIn(status));
   const { setLooking, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
@@ -88,7 +88,6 @@ function NumberedList(props: MessageListProps) {
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.self);
   const isOpening = rowCount(conversation) === 0;
-  const opening = isAlone ? t.conversation.nobodyHere : t.conversation.opening;
 
   useEffect(() => setPresent(focused), [focused, setPresent]);
 
@@ -134,7 +133,7 @@ function NumberedList(props: MessageListProps) {
       </div>
       {isOpening && (
         <p className="list-loading" role="status">
-          {conversation.topic === undefined ? opening : t.topics.empty}
+          {conversation.topic === undefined ? <MissingHistory /> : t.topics.empty}
         </p>
       )}
       {!list.atEnd && <JumpToLatest list={list} unseen={unseen} />}
@@ -143,6 +142,12 @@ function NumberedList(props: MessageListProps) {
       </div>
     </section>
   );
+}
+
+function MissingHistory() {
+  const words = useHistoryWords();
+  const isWaiting = useChat(({ status }) => status !== null && isAlone(status));
+  return isWaiting ? words : t.conversation.earlierLoading(0);
 }
 
 function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: number }) {
@@ -324,6 +329,7 @@ function useScrollEffects(
     [isEndBand, scroller],
   );
   const isPinned = useScrollPin(scroller, jumping, () => setWanted(null));
+  const isTyping = useIsTyping();
   const scrollToAnchor = useCallback(
     ({ below, place }: ScrollAnchor) => {
       const index = place - band.from;
@@ -335,7 +341,7 @@ function useScrollEffects(
   );
   /**
    * Holds the jump target. Without one, scrolls towards the end until the first missed message is at the top, or
-   * further if the user has scrolled past it.
+   * further if the user has scrolled past it. Missed messages don't move the list while the user types.
    */
   const restoreScroll = useCallback(() => {
     if (wanted !== null) {
@@ -350,10 +356,11 @@ function useScrollEffects(
       virtualizer.scrollToEnd();
       return;
     }
-    virtualizer.scrollToIndex(missedAt, { align: 'start' });
+    if (!isTyping()) virtualizer.scrollToIndex(missedAt, { align: 'start' });
     setAtEnd(showsEnd());
   }, [
     isPinned,
+    isTyping,
     missed,
     missedAt,
     scroller,
@@ -405,7 +412,7 @@ function useScrollEffects(
 
 /**
  * Whether the list is pinned to the first missed message or to a jump target. The pin lasts until the user interacts
- * with the list, because rows above may turn out hidden and rows below taller than estimated.
+ * with the list or types, because rows above may turn out hidden and rows below taller than estimated.
  */
 function useScrollPin(
   scroller: RefObject<HTMLDivElement | null>,
@@ -424,9 +431,14 @@ function useScrollPin(
       isPinned.current = false;
       notify();
     };
+    const onInput = ({ target }: Event): void => {
+      if (target instanceof HTMLTextAreaElement) unpin();
+    };
+    document.addEventListener('input', onInput);
     const events = ['wheel', 'pointerdown', 'keydown'];
     for (const type of events) element?.addEventListener(type, unpin, { passive: true });
     return () => {
+      document.removeEventListener('input', onInput);
       for (const type of events) element?.removeEventListener(type, unpin);
     };
   }, [scroller]);

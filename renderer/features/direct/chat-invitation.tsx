@@ -6,12 +6,17 @@ import type { ChatInvitationView } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Banner } from '../shell/banner.tsx';
 import './direct.css';
 
 export function ChatInvitation() {
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
   // Keyed, so that the focus does not stay on a button that now answers another sender.
-  return invitation === undefined ? null : <Question key={invitation.chat} {...invitation} />;
+  return invitation === undefined ? null : (
+    <Banner kind="chat-invitation">
+      <Question key={invitation.chat} {...invitation} />
+    </Banner>
+  );
 }
 
 function Question({ chat, group, name: sent }: ChatInvitationView) {

@@ -8,6 +8,7 @@ import { groupTitle } from '../../store/selectors.ts';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
 import { PrivacyHint } from '../onboarding/privacy-hint.tsx';
+import { Banner } from '../shell/banner.tsx';
 import './nearby.css';
 
 /** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */
@@ -146,5 +147,7 @@ export function JoinRequestNotice() {
       </button>
     </div>
   );
-  return dialog === null ? notice : createPortal(notice, dialog);
+  return (
+    <Banner kind="join-request">{dialog === null ? notice : createPortal(notice, dialog)}</Banner>
+  );
 }

@@ -1,43 +1,45 @@
 /** Offers file servers to the admins of a group that has the mailbox, until one of them answers. */
 import { Mailbox } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, mayChooseRelays, useMailboxCommand } from './use-mailbox.ts';
+import { Banner } from '../shell/banner.tsx';
 
 function isUndecided({ app, status }: ChatState): boolean {
   if (status?.mailbox?.state !== 'on' || status.mailbox.fileServers !== undefined) return false;
   return app.capabilities.hasFileServers && mayChooseRelays(status) && canSendToGroup(status);
 }
 
-/** `children` is the note that waits until this one is answered. */
-export function FileServerOffer({ children }: { readonly children: ReactNode }) {
+export function FileServerOffer() {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { isBusy, problem, run } = useMailboxCommand();
   // Switching the mailbox on picks file servers in the background. If none passes, the offer comes at the next visit.
   const isOff = useChat(canSwitchMailboxOn);
   const [wasOff, setWasOff] = useState(false);
   if (isOff && !wasOff) setWasOff(true);
-  if (!useChat(isUndecided) || wasOff) return children;
+  if (!useChat(isUndecided) || wasOff) return null;
   return (
-    <ComposerHint
-      Icon={Mailbox}
-      onClose={() => {
-        if (!isBusy) void switchFileServersOff();
-      }}
-    >
-      {isBusy ? t.mailbox.probing : problem || t.mailbox.files.offer}{' '}
-      <button
-        type="button"
-        className="link-button"
-        aria-disabled={isBusy}
-        onClick={() => void run(() => chooseFileServers({ own: null }))}
+    <Banner kind="file-servers">
+      <ComposerHint
+        Icon={Mailbox}
+        onClose={() => {
+          if (!isBusy) void switchFileServersOff();
+        }}
       >
-        {t.mailbox.files.switchOn}
-      </button>
-    </ComposerHint>
+        {isBusy ? t.mailbox.probing : problem || t.mailbox.files.offer}{' '}
+        <button
+          type="button"
+          className="link-button"
+          aria-disabled={isBusy}
+          onClick={() => void run(() => chooseFileServers({ own: null }))}
+        >
+          {t.mailbox.files.switchOn}
+        </button>
+      </ComposerHint>
+    </Banner>
   );
 }

@@ -149,12 +149,20 @@ test.each([0, 1])('a draft’s file of 25 MB and %i bytes', async (excess) => {
   expect(screen.queryAllByText(tooLarge.inApp)).toHaveLength(excess);
 });
 
-test('the line above detached messages shows the history’s progress', async () => {
+test.each([
+  ['is loading', { historyFraction: 0.25 }, 0, 'Loading earlier messages… 25%'],
+  ['is offered', { historyFraction: 0 }, 0, 'Loading earlier messages…'],
+  ['waits for a member', {}, 3_600_000, t.conversation.earlierMissing],
+  ['does not come from a member who is active by mail', {}, 0, undefined],
+])('the line above detached messages, while the history %s', async (_, mailbox, ago, words) => {
   const pending = [
     waitingMessage('Hello', { author: ben.key, isDetached: true, after: 'earlier' }),
   ];
-  show({ rows: [], pending, status: alone({ ...ON, historyFraction: 0.25 }) });
-  await screen.findByText(t.conversation.earlierLoading(25));
+  const fake = show({ rows: [], pending, status: alone({ ...ON, ...mailbox }) });
+  await screen.findByRole('article');
+  const lastSeen = { [ben.key]: { at: 0, storedTo: 0, activeAt: Date.now() - ago } };
+  act(() => fake.emit('presence-changed', { writing: [], readTo: {}, seenBy: [], lastSeen }));
+  expect(document.querySelector('.divider-history-gap')?.textContent).toBe(words);
 });
 
 test.each([

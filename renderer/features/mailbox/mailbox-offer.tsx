@@ -6,6 +6,7 @@ import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from './use-mailbox.ts';
+import { Banner } from '../shell/banner.tsx';
 
 export function isMailboxOffered(state: ChatState): boolean {
   const isElsewhere = state.status !== null && state.status.anywhere !== 'off';
@@ -20,16 +21,18 @@ export function MailboxOffer() {
   const explained = useChat(explainMailbox);
   if (!useChat(isMailboxOffered)) return null;
   return (
-    <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
-      {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${explained}`}{' '}
-      <button
-        type="button"
-        className="link-button"
-        aria-disabled={isBusy}
-        onClick={() => void run(() => chooseRelays({ own: null }))}
-      >
-        {t.mailbox.switchOn}
-      </button>
-    </ComposerHint>
+    <Banner kind="mailbox">
+      <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
+        {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${explained}`}{' '}
+        <button
+          type="button"
+          className="link-button"
+          aria-disabled={isBusy}
+          onClick={() => void run(() => chooseRelays({ own: null }))}
+        >
+          {t.mailbox.switchOn}
+        </button>
+      </ComposerHint>
+    </Banner>
   );
 }

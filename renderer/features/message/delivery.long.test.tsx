@@ -15,7 +15,6 @@ import {
   snapshot,
   status,
   textRow,
-  waitingMessage,
 } from '../../testing/samples.ts';
 import { formatTime } from '../../text/dates.ts';
 
@@ -91,15 +90,6 @@ test('a downloaded file keeps its state when a new snapshot arrives', async () =
   act(() => fake.emit('phase-changed', snapshot().phase));
   await screen.findByText('message 2');
   await screen.findByRole('button', { name: t.files.save });
-});
-
-test('an offline member has not read everything while a message is pending', async () => {
-  const presence = { ...snapshot().presence, readTo: { [keyOf(2)]: 1 } };
-  const fake = show([textRow(1)], whole, { presence });
-  await screen.findByText(new RegExp(t.people.hasReadAll));
-  act(() => fake.emit('message-accepted', waitingMessage('Are you there?')));
-  await screen.findByText(new RegExp(t.people.hasReadSome));
-  expect(screen.queryByText(new RegExp(t.people.hasReadAll))).toBe(null);
 });
 
 test('a late message shows its arrival time only below one that was written clearly later', async () => {

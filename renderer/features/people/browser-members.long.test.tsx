@@ -6,15 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import {
-  appView,
-  conversationOf,
-  keyOf,
-  member,
-  snapshot,
-  status,
-  textRow,
-} from '../../testing/samples.ts';
+import { appView, keyOf, member, snapshot, status } from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -45,29 +37,18 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   expect(quorum.getAllByRole('listitem')).toHaveLength(2);
 });
 
-test.each([
-  [10_000, t.people.activeNow],
-  [3_600_000, t.people.activeLast('')],
-])(
-  'by mail, a member who wrote %i ms ago is “%s”, and nobody is called away',
-  async (ago, words) => {
-    const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
-    const row = textRow(1, { author: keyOf(2), sentAt: Date.now() - ago });
-    const group = status({ mailbox, peers: [], leader: null, established: false });
-    renderApp(
-      createFakeBridge({
-        app: appView({ capabilities: BROWSER_CAPABILITIES }),
-        snapshot: snapshot({ status: group, conversation: conversationOf([row]) }),
-      }),
-    );
-    const others = await screen.findByRole('list', { name: t.people.others });
-    const active = within(others)
-      .getAllByRole('listitem')
-      .filter((one) => one.textContent.includes(words));
-    expect(active.map((one) => one.dataset['peer'])).toEqual(['2']);
-    expect(others.textContent).not.toContain(t.status.away);
-  },
-);
+test('a member who was active by mail was last seen then, and the others get no words', async () => {
+  const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
+  const group = status({ mailbox, peers: [], leader: null, established: false });
+  const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() } };
+  const presence = { ...snapshot().presence, lastSeen };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
+  const others = within(await screen.findByRole('list', { name: t.people.others }));
+  expect(others.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/id 2 · last seen at \d/),
+    expect.stringMatching(/id 3$/),
+  ]);
+});
 
 test('the status panel explains the role to a learner', async () => {
   renderGroup(1, 3, appView({ capabilities: BROWSER_CAPABILITIES }));

@@ -2,27 +2,22 @@
  * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
 import { ShieldCheck, TriangleAlert } from 'lucide-react';
-import { type AriaAttributes, type KeyboardEvent, useEffect, useId, useState } from 'react';
+import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
-import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
-  describeAbsence,
+  describeLastSeen,
   describeNamesake,
-  describeReadStatus,
+  hasTypedIds,
   isLearner,
-  isPageCutOff,
-  lastActiveByMail,
   lostVoters,
   otherMembersPresence,
   peopleOf,
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatSince } from '../../text/dates.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
@@ -30,14 +25,8 @@ import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 
-/** Delay that keeps the read status from flickering for a member who reads each message as it arrives, milliseconds. */
-const READ_MS = 2_000;
-
 /** States in which other members are offline for longer than the initial connect. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
-
-/** How long after a message its author counts as active, milliseconds. */
-const ACTIVE_MS = 5 * 60_000;
 
 /** Minimum number of members for showing the search field. */
 const MANY = 10;
@@ -53,8 +42,10 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   if (situation.kind === 'removed') return <SituationBox situation={situation} />;
   return (
     <>
-      {/* In a healthy group the box would only name the leader. */}
-      {!(isTouch && situation.kind === 'established') && <SituationBox situation={situation} />}
+      {/* In an ordinary state the box would only repeat the header and name the leader. */}
+      {!(isTouch && situation.headline === situation.label) && (
+        <SituationBox situation={situation} />
+      )}
       {otherMembersPresence(status) === 'none' && status.direct === undefined && (
         <InviteReminder status={status} />
       )}
@@ -96,7 +87,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
         {found.away.length > 0 && (
           <section>
             <h2 className="section-title" id={title}>
-              {usesMailbox(status) ? t.people.others : t.people.away}
+              {t.people.others}
             </h2>
             <PeopleList people={found.away} aria-labelledby={title} />
             {areLost && isMissed && (
@@ -237,39 +228,18 @@ function PersonRow({ person }: { readonly person: Person }) {
   );
 }
 
-/** The last-seen text of a member who is not connected, but may be active by mail. */
-function useAbsence(person: Person): string {
-  const today = useToday();
-  const since = useChat((state) => describeAbsence(state, person, today));
-  const isUnknown = useChat((state) => isPageCutOff(state) && usesMailbox(state.status));
-  const activeAt = useChat((state) => (person.isHere ? null : lastActiveByMail(state, person.key)));
-  const [now, setNow] = useState(Date.now);
-  const isActive = activeAt !== null && now < activeAt + ACTIVE_MS;
-  useEffect(() => {
-    if (!isActive) return undefined;
-    const end = activeAt + ACTIVE_MS;
-    const timer = setTimeout(() => setNow(end), Math.min(ACTIVE_MS, end - Date.now()));
-    return () => clearTimeout(timer);
-  }, [activeAt, isActive]);
-  if (isActive) return t.people.activeNow;
-  if (activeAt !== null) return t.people.activeLast(formatSince(activeAt, today));
-  return isUnknown ? '' : since || t.status.away;
-}
-
 /** The line below a person's name. */
 function PersonHints({ person }: { readonly person: Person }) {
   const { id, isAdmin, isHere, isUninvited, key } = person;
-  const now = useChat((state) => describeReadStatus(state, key));
-  const reading = useDelayedValue(now, (next, shown) =>
-    isHere && shown === t.people.hasReadAll && next !== '' ? READ_MS : 0,
-  );
-  const absence = useAbsence(person);
+  const today = useToday();
+  const lastSeen = useChat((state) => describeLastSeen(state, key, today));
+  const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const state = isHere ? t.status.online : absence;
+  const state = isHere ? t.status.online : lastSeen;
   const host = useChat(({ status }) => (isLearner(status, key) ? t.browser.mark : ''));
   // A phone's line is short of room, and the status panel names the ids that matter.
-  const lines = [useIsTouch() ? '' : t.status.id(id), state, host, belonging, namesake, reading];
+  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, host, belonging, namesake];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

@@ -5,6 +5,7 @@ import { selfOf } from '../../../shared/persons.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Banner } from '../shell/banner.tsx';
 
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (status === null || status.established || status.diverged || status.progress !== null)
@@ -26,12 +27,14 @@ export function LostVoteNotice() {
   const { openDialog } = useActions();
   if (!useChat(needsRetiredVote)) return null;
   return (
-    <div className="notice" role="status">
-      <TriangleAlert size={16} aria-hidden />
-      <p>{t.recovery.lostVote.notice}</p>
-      <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
-        {t.recovery.lostVote.goOn}
-      </button>
-    </div>
+    <Banner kind="lost-vote">
+      <div className="notice" role="status">
+        <TriangleAlert size={16} aria-hidden />
+        <p>{t.recovery.lostVote.notice}</p>
+        <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
+          {t.recovery.lostVote.goOn}
+        </button>
+      </div>
+    </Banner>
   );
 }

@@ -7,6 +7,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
+import { Banner } from '../shell/banner.tsx';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
 const RestoreDialog = lazy(async () => ({
@@ -14,7 +15,7 @@ const RestoreDialog = lazy(async () => ({
 }));
 
 /** A new user has other things to learn first, and little to lose; milliseconds. */
-const OFFER_AFTER_MS = 86_400_000;
+const OFFER_AFTER_MS = 7 * 86_400_000;
 
 export function RecoveryDialog(props: {
   readonly kind: 'recovery' | 'restore';
@@ -36,16 +37,18 @@ export function RecoveryOffer() {
   const { dismissRecoveryNote, openDialog } = useActions();
   if (!useChat(isOffered)) return null;
   return (
-    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
-      {t.recovery.offer}{' '}
-      <button
-        type="button"
-        className="link-button"
-        onClick={() => openDialog({ kind: 'recovery' })}
-      >
-        {t.recovery.make}
-      </button>
-    </ComposerHint>
+    <Banner kind="recovery">
+      <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
+        {t.recovery.offer}{' '}
+        <button
+          type="button"
+          className="link-button"
+          onClick={() => openDialog({ kind: 'recovery' })}
+        >
+          {t.recovery.make}
+        </button>
+      </ComposerHint>
+    </Banner>
   );
 }
 
@@ -55,10 +58,12 @@ export function RestoreRefusal() {
   const refused = useChat(({ app }) => app.recovery?.refused);
   if (refused === undefined || refused.length === 0) return null;
   return (
-    <div className="notice asker" role="alert">
-      <TriangleAlert size={16} aria-hidden />
-      <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
-      <DismissButton onClick={() => void dismissRecoveryNote({ note: 'refused' })} />
-    </div>
+    <Banner kind="restore-refused">
+      <div className="notice asker" role="alert">
+        <TriangleAlert size={16} aria-hidden />
+        <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
+        <DismissButton onClick={() => void dismissRecoveryNote({ note: 'refused' })} />
+      </div>
+    </Banner>
   );
 }

@@ -3,22 +3,21 @@ import { createContext, type ReactNode, use, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { selfOf } from '../../../shared/persons.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import {
   describeGroupHealth,
   type GroupHealth,
   healthDisplayDelay,
 } from '../../store/group-health.ts';
-import { removerIn } from '../../store/selectors.ts';
+import { describePartnerLastSeen, removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
 import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
-import { WelcomeLine } from '../conversation/welcome-line.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
 import { FileServerOffer } from '../mailbox/file-server-offer.tsx';
 import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
@@ -29,9 +28,9 @@ import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { DayAndNightOffer } from '../status/day-and-night-offer.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
+import { isOffline, useIsHostGone } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
-import { useIsHostGone } from './host-gone-notice.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './chat-window.css';
@@ -43,8 +42,6 @@ export const HostHint = createContext<ReactNode>(null);
 export const IsChatLeft = createContext(false);
 
 export function ChatWindow(props: {
-  /** The user was just admitted after waiting for a member to answer. */
-  readonly hasWaited: boolean;
   readonly phase: Extract<GroupPhase, { readonly kind: 'open' }>;
   readonly sides: Sidebars;
 }) {
@@ -58,14 +55,15 @@ export function ChatWindow(props: {
   const isClosed = useChat(isInClosedTopic);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
+  const today = useToday();
   const isRemoved = removerIn(status) !== null;
   const { language, protocol } = useChat((state) => state.app.settings);
-  const isPage = useCapabilities().host === 'browser';
+  const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
   const hostNote = use(HostHint);
   const now = useMemo(
-    () => (status === null ? null : describeGroupHealth(status, isPage)),
+    () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
     // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.
-    [isPage, language, status],
+    [language, partnerSeen, status],
   );
   const situation = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);
@@ -95,14 +93,11 @@ export function ChatWindow(props: {
           {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
-              {props.hasWaited && <WelcomeLine />}
               <AlwaysOnLine situation={situation} />
               <MailboxOffer key={phase.group} />
-              <FileServerOffer key={`files ${phase.group}`}>
-                <DayAndNightOffer>
-                  <RecoveryOffer />
-                </DayAndNightOffer>
-              </FileServerOffer>
+              <FileServerOffer key={`files ${phase.group}`} />
+              <DayAndNightOffer />
+              <RecoveryOffer />
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
                 {hostNote}
               </IsChatLeft>
@@ -118,8 +113,9 @@ export function ChatWindow(props: {
   );
 }
 
-/** A page without its host waits for that computer alone, as its notice says, and for no other member. */
+/** Without a connection, messages wait for that connection, as the notice says, and not for a member. */
 function useComposerHint(situation: GroupHealth | null): string {
   const isHostGone = useIsHostGone();
-  return isHostGone && situation?.kind === 'alone' ? '' : (situation?.composerHint ?? '');
+  const hasNoConnection = useChat(isOffline) || isHostGone;
+  return hasNoConnection && situation?.kind === 'alone' ? '' : (situation?.composerHint ?? '');
 }

@@ -1,4 +1,4 @@
-/** Notices below the header: an alarm if the history has diverged, and the latest error until dismissed. */
+/** The banners below the header: faults, errors and news. banner.tsx shows one of them. */
 import { ListChecks, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
@@ -10,7 +10,8 @@ import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
-import { HostGoneNotice } from './host-gone-notice.tsx';
+import { Banner } from './banner.tsx';
+import { ConnectionNotice } from './connection-notice.tsx';
 
 export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
   const notice = useChat((state) => state.notice);
@@ -30,42 +31,48 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
   return (
     <>
       {alarm && (
-        <div className="notice notice-alarm" role="alert">
-          <OctagonAlert size={20} aria-hidden />
-          <p>
-            <strong>{situation.headline}</strong> {situation.detail}
-          </p>
-          <button
-            type="button"
-            className="button"
-            onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}
-          >
-            {isRemoved ? t.situation.removed.forget : t.cards.joinAgain}
-          </button>
-        </div>
+        <Banner kind="stopped">
+          <div className="notice notice-alarm" role="alert">
+            <OctagonAlert size={20} aria-hidden />
+            <p>
+              <strong>{situation.headline}</strong> {situation.detail}
+            </p>
+            <button
+              type="button"
+              className="button"
+              onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}
+            >
+              {isRemoved ? t.situation.removed.forget : t.cards.joinAgain}
+            </button>
+          </div>
+        </Banner>
       )}
       {forkedBy !== undefined && (
-        <div className="notice" role="alert">
-          <TriangleAlert size={16} aria-hidden />
-          <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
-          <button
-            type="button"
-            className="button"
-            onClick={() => void forkGroup({ how: 'follow' })}
-          >
-            {t.goingOn.comeAlong}
-          </button>
-        </div>
+        <Banner kind="forked">
+          <div className="notice" role="alert">
+            <TriangleAlert size={16} aria-hidden />
+            <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
+            <button
+              type="button"
+              className="button"
+              onClick={() => void forkGroup({ how: 'follow' })}
+            >
+              {t.goingOn.comeAlong}
+            </button>
+          </div>
+        </Banner>
       )}
-      {isStale && !alarm && forkedBy === undefined && <StaleNotice />}
+      {isStale && <StaleNotice />}
       {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
-        <div className="notice" role="alert">
-          <TriangleAlert size={16} aria-hidden />
-          <p>{notice.message}</p>
-          <DismissButton onClick={dismissNotice} />
-        </div>
+        <Banner kind="error">
+          <div className="notice" role="alert">
+            <TriangleAlert size={16} aria-hidden />
+            <p>{notice.message}</p>
+            <DismissButton onClick={dismissNotice} />
+          </div>
+        </Banner>
       )}
-      <HostGoneNotice isHidden={alarm} />
+      <ConnectionNotice />
       <LostVoteNotice />
       <ChatInvitation />
       <TurnedAwayNotice />
@@ -79,13 +86,15 @@ function StaleNotice() {
   const { openDialog } = useActions();
   if (!useCapabilities().startsGroups) return null;
   return (
-    <div className="notice" role="status">
-      <TriangleAlert size={16} aria-hidden />
-      <p>{t.goingOn.oldCopy}</p>
-      <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
-        {t.goingOn.alone}
-      </button>
-    </div>
+    <Banner kind="old-copy">
+      <div className="notice" role="status">
+        <TriangleAlert size={16} aria-hidden />
+        <p>{t.goingOn.oldCopy}</p>
+        <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
+          {t.goingOn.alone}
+        </button>
+      </div>
+    </Banner>
   );
 }
 
@@ -101,13 +110,15 @@ function TurnNotice() {
   }
 
   return (
-    <div className="notice notice-news" role="status">
-      <ListChecks size={16} aria-hidden />
-      <p>{describeListNotification(news.turn, news.question)}</p>
-      <button type="button" className="button" onClick={() => show(news.seq)}>
-        {t.lists.show}
-      </button>
-      <DismissButton onClick={dismissTurn} />
-    </div>
+    <Banner kind="turn">
+      <div className="notice notice-news" role="status">
+        <ListChecks size={16} aria-hidden />
+        <p>{describeListNotification(news.turn, news.question)}</p>
+        <button type="button" className="button" onClick={() => show(news.seq)}>
+          {t.lists.show}
+        </button>
+        <DismissButton onClick={dismissTurn} />
+      </div>
+    </Banner>
   );
 }

@@ -10,6 +10,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
+import { Banner } from '../shell/banner.tsx';
 
 export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | null }) {
   const { chooseSettings, openDialog } = useActions();
@@ -22,18 +23,20 @@ export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | 
   if (!isOfUse || !runsInBackground) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });
   return (
-    <ComposerHint Icon={Plug} onClose={end}>
-      {t.alwaysOn.offer}{' '}
-      <button
-        type="button"
-        className="link-button"
-        onClick={() => {
-          end();
-          openDialog({ kind: 'always-on' });
-        }}
-      >
-        {t.alwaysOn.explain}
-      </button>
-    </ComposerHint>
+    <Banner kind="always-on">
+      <ComposerHint Icon={Plug} onClose={end}>
+        {t.alwaysOn.offer}{' '}
+        <button
+          type="button"
+          className="link-button"
+          onClick={() => {
+            end();
+            openDialog({ kind: 'always-on' });
+          }}
+        >
+          {t.alwaysOn.explain}
+        </button>
+      </ComposerHint>
+    </Banner>
   );
 }

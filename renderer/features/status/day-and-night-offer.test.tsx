@@ -10,6 +10,7 @@ import { createChatStore } from '../../store/chat-store.ts';
 import { ChatProvider } from '../../store/store-context.tsx';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { appView, club, keyOf, settings, snapshot } from '../../testing/samples.ts';
+import { Banner } from '../shell/banner.tsx';
 import { DayAndNightOffer } from './day-and-night-offer.tsx';
 
 const NEXT = 'next note';
@@ -28,7 +29,8 @@ async function show(status: Partial<PeerStatus> = {}, app: Partial<AppView> = {}
   await expect.poll(() => chat.store.getState().phase.kind).toBe('open');
   render(
     <ChatProvider chat={chat}>
-      <DayAndNightOffer>{NEXT}</DayAndNightOffer>
+      <DayAndNightOffer />
+      <Banner kind="recovery">{NEXT}</Banner>
     </ChatProvider>,
   );
   return fake;

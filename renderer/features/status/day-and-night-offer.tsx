@@ -1,12 +1,12 @@
 /** Offers always-on mode to the founder of a group whose phones ring only through a computer, until the offer is answered. */
 import { Plug } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
+import { Banner } from '../shell/banner.tsx';
 
 function isOffered({ app, status }: ChatState): boolean {
   if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;
@@ -15,23 +15,24 @@ function isOffered({ app, status }: ChatState): boolean {
   return self?.admin === true && self.invitedBy === undefined;
 }
 
-/** `children` is the note that waits until this one is answered. */
-export function DayAndNightOffer({ children }: { readonly children: ReactNode }) {
+export function DayAndNightOffer() {
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
-  if (!useChat(isOffered)) return children;
+  if (!useChat(isOffered)) return null;
   const answer = (alwaysOn: boolean): void => chooseSettings({ ...settings, alwaysOn });
   return (
-    <ComposerHint Icon={Plug} onClose={() => answer(false)}>
-      {t.alwaysOn.forPhones}{' '}
-      <button
-        type="button"
-        className="link-button"
-        title={t.online.steps.always.hint}
-        onClick={() => answer(true)}
-      >
-        {t.alwaysOn.accept}
-      </button>
-    </ComposerHint>
+    <Banner kind="always-on">
+      <ComposerHint Icon={Plug} onClose={() => answer(false)}>
+        {t.alwaysOn.forPhones}{' '}
+        <button
+          type="button"
+          className="link-button"
+          title={t.online.steps.always.hint}
+          onClick={() => answer(true)}
+        >
+          {t.alwaysOn.accept}
+        </button>
+      </ComposerHint>
+    </Banner>
   );
 }

@@ -33,10 +33,31 @@ test('every tab shows the own name, id, role, leader and address; members show i
   expect(roster.map((line) => line.textContent)).toEqual([
     expect.stringMatching(/Ann.*id 1 · online/),
     expect.stringMatching(/Chiara.*leads.*id 3 · online/),
-    expect.stringMatching(/Ben.*id 2 · away/),
+    expect.stringMatching(/Ben.*id 2$/),
   ]);
   await userEvent.click(screen.getByRole('tab', { name: 'Lists' }));
   expect(factsIn(await panel())).toEqual(facts);
+});
+
+test('where nobody typed an id, neither the panel nor the roster shows one', async () => {
+  const members = status().members.map((one) => (one.id === 2 ? { ...one, id: 1_000_000 } : one));
+  const takeover = { id: 1_000_000, at: null };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ members, takeover }) }) }));
+  expect(factsIn(await panel())).toEqual(['Ann', 'Follower', 'Chiara', '192.168.1.11:6001']);
+  const roster = screen.getByRole('tabpanel', { name: 'People' });
+  expect(roster.textContent).toMatch(/Chiara.*leads/);
+  expect(`${roster.textContent} ${(await panel()).textContent}`).not.toMatch(/id \d|higher id/);
+});
+
+test('one banner shows at a time, and the next one when it is dismissed', async () => {
+  const fake = createFakeBridge({ app: appView({ damage: ['A file was damaged.'] }) });
+  renderApp(fake);
+  await panel();
+  const banners = () => screen.getAllByRole('alert').map((one) => one.textContent);
+  act(() => fake.emit('error-reported', { code: 'DISK_FULL', message: 'The disk is full.' }));
+  await waitFor(() => expect(banners()).toEqual(['The disk is full.']));
+  await userEvent.click(within(screen.getByRole('alert')).getByRole('button'));
+  expect(banners()).toEqual(['A file was damaged.']);
 });
 
 test.each([

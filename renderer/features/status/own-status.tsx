@@ -1,8 +1,14 @@
 /** This peer's name, id, role and address, and the leader. Visible on every tab, or in touch mode only under the hood. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { describeLeader, describeRole, describeTakeover, ownAddress } from '../../store/role.ts';
-import { isLearner, withId } from '../../store/selectors.ts';
+import {
+  describeLeader,
+  describePeer,
+  describeRole,
+  describeTakeover,
+  ownAddress,
+} from '../../store/role.ts';
+import { isLearner } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { StatusRow } from './status-row.tsx';
 
@@ -16,7 +22,7 @@ export function OwnStatus() {
     <section className="own-status" aria-label={t.status.title}>
       <dl className="facts">
         <StatusRow name={t.status.you}>
-          <bdi>{withId(status, status.id)}</bdi>
+          <bdi>{describePeer(status, status.id)}</bdi>
         </StatusRow>
         <StatusRow name={t.hood.role}>{describeRole(status)}</StatusRow>
         <StatusRow name={t.hood.leader}>

@@ -13,10 +13,9 @@ export const conversation = {
     missingNumbers,
     area: 'Bereich der Unterhaltung',
     title: 'Unterhaltung',
-    earlierMissing: 'Frühere Nachrichten kommen an, wenn ein Mitglied online ist.',
-    earlierLoading: (percent) => `Frühere Nachrichten werden geladen: ${percent} %`,
-    opening: 'Die Unterhaltung wird geöffnet …',
-    nobodyHere: 'Die Unterhaltung kommt, sobald jemand aus der Gruppe da ist.',
+    earlierMissing: 'Frühere Nachrichten kommen, wenn ein Mitglied Lockstep öffnet.',
+    earlierLoading: (percent) =>
+      `Frühere Nachrichten werden geladen …${percent > 0 ? ` ${percent} %` : ''}`,
     toLatest: 'Zur neuesten Nachricht',
     fresh: 'Neu',
     freshAloud: 'Neu, seit du nachgesehen hast',

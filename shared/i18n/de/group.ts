@@ -52,7 +52,7 @@ export const group = {
     words:
       'Die Unterhaltung wird von diesem Computer gelöscht. Die anderen behalten ihre. Um zurückzukommen, brauchst du eine neue Einladung.',
     unheard:
-      'Gerade ist niemand da, der es mitbekommt. Für die anderen bist du dann einfach weg. Wenn sie es wissen sollen, bleib, bis jemand da ist.',
+      'Gerade ist niemand online, der es mitbekommt. Für die anderen bleibst du dann Mitglied. Wenn sie es wissen sollen, bleib, bis jemand online ist.',
     last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
     onlyAdmin:
       'Nur du bist Admin. Mach vorher jemand anderen dazu, sonst kann niemand mehr Leute aus der Gruppe entfernen.',
@@ -141,8 +141,7 @@ export const group = {
     withDevices: (name: string, count: number) => `${name} (${count} Geräte)`,
     title: 'Leute',
     looking: 'Wer ist da? Einen Moment …',
-    here: 'Da',
-    away: 'Weg',
+    here: 'Online',
     leads: 'leitet',
     leadsHint:
       'Dieser Computer ordnet die Nachrichten. Ist er weg, übernimmt das von selbst ein anderer.',
@@ -160,20 +159,17 @@ export const group = {
       through: (name: string) => `Eure Computer sind über den von ${name} verbunden.`,
     },
     others: 'Die anderen',
-    activeNow: 'gerade eben aktiv',
-    activeLast: (day: string) => `zuletzt aktiv: ${day}`,
-    since: (day: string) => `weg seit ${day}`,
-    hasReadAll: 'hat alles gelesen',
-    hasReadSome: 'hat die neuesten Nachrichten noch nicht gelesen',
+    lastSeen: {
+      today: (time: string) => `zuletzt online um ${time}`,
+      earlier: (day: string) => `zuletzt online: ${day}`,
+    },
   },
 
   situation: {
-    onlyYou: 'Bisher nur du',
-    nobodyElse: 'Sonst ist niemand da',
-    here: (here: number, away: number) =>
-      away === 0 ? `${here} online` : `${here} online, ${away} weg`,
+    members: (people: number, online: number) =>
+      `${count(people)} ${plural(people, { one: 'Mitglied', other: 'Mitglieder' })}${online > 1 ? `, ${count(online)} online` : ''}`,
+    noConnection: 'Keine Verbindung. Was du schreibst, geht später raus.',
     goOn: 'Schreib einfach weiter.',
-    waits: 'Deine Nachrichten warten auf ihre Nummern.',
     diverged: {
       label: 'Hier angehalten',
       headline: 'Die Unterhaltung auf diesem Computer weicht von der eurer Gruppe ab.',
@@ -192,23 +188,13 @@ export const group = {
       headline: (by: string) =>
         `${by} hat dieses Gerät abgemeldet. Deine anderen Geräte bleiben in der Gruppe.`,
     },
-    alone: {
-      headline: 'Sonst ist niemand da.',
-      detail: (who: string) =>
-        `Deine Nachrichten gehen raus, sobald ${who || 'jemand'} zurück ist.`,
-    },
+    alone: (who: string) => `Deine Nachrichten gehen raus, sobald ${who || 'jemand'} zurück ist.`,
     opening: {
       headline: 'Die Unterhaltung kommt gerade von den anderen.',
       detail: 'Du kannst schon schreiben.',
     },
-    others: (people: number) => `${people} andere`,
-    few: {
-      headline: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
-      detail: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
-      composer: 'Wer online ist, sieht deine Nachrichten sofort. Die anderen bekommen sie später.',
-    },
+    few: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
     catchingUp: {
-      label: (percent: number) => `Holt auf: ${percent} %`,
       headline: 'Verpasstes wird nachgeholt.',
       detail: (at: number, target: number) =>
         `${count(at)} von ${count(target)} sind da. Du kannst schon schreiben.`,
@@ -224,14 +210,7 @@ export const group = {
       nobody: 'Niemand leitet.',
       you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',
       other: (name: string) => `Der Computer von ${name} leitet: Er nummeriert die Nachrichten.`,
-      allSent: (others: readonly string[]) => `${and(['Du', ...others])} seid online.`,
-      first: 'Außer dir ist noch niemand da.',
       onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',
-      sending: (messages: number) =>
-        plural(messages, {
-          one: '1 Nachricht ist unterwegs.',
-          other: `${count(messages)} Nachrichten sind unterwegs.`,
-        }),
     },
     takingOver: {
       you: 'Du übernimmst die Leitung.',

@@ -97,7 +97,6 @@ export const mailbox = {
     probed: (keeping: number, all: number) =>
       `Briefkasten: Test bei ${count(keeping)} von ${count(all)} ${plural(all, { one: 'Server', other: 'Servern' })} bestanden.`,
 
-    alone: 'Was du schreibst, wartet im Briefkasten auf die anderen.',
     row: {
       on: (who: string) =>
         `${who} hat den Briefkasten eingeschaltet: Nachrichten warten verschlüsselt auf Servern`,

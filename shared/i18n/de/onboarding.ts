@@ -239,7 +239,6 @@ export const onboarding = {
     elseByHand: 'Sonst musst du Lockstep nach einem Neustart wieder öffnen.',
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
-    welcome: 'Du bist dabei. Willkommen!',
     early: {
       title: 'Deine ersten Nachrichten',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',

@@ -27,11 +27,12 @@ export const status = {
     address: 'Adresse',
     id: (id: number) => `ID ${id}`,
     online: 'online',
-    away: 'weg',
     windowTitle: (name: string, role: string) => `${name} · ${role}`,
     leads: (name: string) => `${name} leitet`,
     takeover: (who: string | null, time: string | null) =>
       `${who === null ? 'Du hast eine höhere ID und übernimmst' : `${who} hat eine höhere ID und übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
+    takeoverWithoutId: (who: string | null, time: string | null) =>
+      `${who === null ? 'Du übernimmst' : `${who} übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
   },
 
   gap: {

@@ -22,9 +22,6 @@ export const touch = {
 
   browser: {
     mark: 'im Browser',
-    members: (people: number) => (people === 1 ? '1 Mitglied' : `${people} Mitglieder`),
-    unconnected: 'Du kannst jederzeit schreiben.',
-    unconnectedDetail: 'Wer gerade weg ist, bekommt es später.',
     member: (name: string) =>
       `${name} ist im Browser dabei. Auf einen Browser wartet die Gruppe nie. Wer die Seite bereitstellt, könnte mitlesen.`,
     role: 'Ohne Stimme',

@@ -13,10 +13,9 @@ export const conversation = {
     missingNumbers,
     area: 'Conversation area',
     title: 'Conversation',
-    earlierMissing: 'Earlier messages arrive when a member is online.',
-    earlierLoading: (percent: number) => `Loading earlier messages: ${percent}%`,
-    opening: 'Opening the conversation…',
-    nobodyHere: 'The conversation appears as soon as somebody from the group is here.',
+    earlierMissing: 'Earlier messages arrive when a member opens Lockstep.',
+    earlierLoading: (percent: number) =>
+      `Loading earlier messages…${percent > 0 ? ` ${percent}%` : ''}`,
     toLatest: 'Jump to latest',
     fresh: 'New',
     freshAloud: 'New since you looked',

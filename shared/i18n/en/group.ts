@@ -54,7 +54,7 @@ export const group = {
     words:
       'The conversation is deleted from this computer. The others keep theirs. To come back you need a new invitation.',
     unheard:
-      'Nobody else is here to notice, so the others will go on seeing you as away. Stay until one of them is here if they should know.',
+      'No other member is online to notice, so the others will go on seeing you as a member. Stay until one of them is online if they should know.',
     last: 'Nobody else is in it, so the conversation will be gone for good.',
     onlyAdmin:
       'You are the only admin. Make somebody else one first: otherwise nobody can remove people from the group any more.',
@@ -148,8 +148,7 @@ export const group = {
     withDevices: (name: string, count: number) => `${name} (${count} devices)`,
     title: 'People',
     looking: 'Looking for the others…',
-    here: 'Here',
-    away: 'Away',
+    here: 'Online',
     leads: 'leads',
     leadsHint:
       'This computer keeps the messages in order. When it is away, another one does that by itself.',
@@ -169,21 +168,19 @@ export const group = {
       through: (name: string) => `Your computers are connected through that of ${name}.`,
     },
     others: 'Others',
-    activeNow: 'active just now',
-    activeLast: (day: string) => `last active: ${day}`,
-    since: (day: string) => `away since ${day}`,
-    hasReadAll: 'has read everything',
-    hasReadSome: 'has not read the newest messages',
+    lastSeen: {
+      today: (time: string) => `last seen at ${time}`,
+      earlier: (day: string) => `last seen ${day}`,
+    },
   },
 
   /** The group's status. */
   situation: {
-    onlyYou: 'Only you so far',
-    nobodyElse: 'Nobody else is here',
-    here: (here: number, away: number) =>
-      away === 0 ? `${here} online` : `${here} online, ${away} away`,
+    /** `online` includes the user, who alone is not worth a mention. */
+    members: (people: number, online: number) =>
+      `${count(people)} ${plural(people, { one: 'member', other: 'members' })}${online > 1 ? `, ${count(online)} online` : ''}`,
+    noConnection: 'No connection. What you write is sent later.',
     goOn: 'You can go on writing.',
-    waits: 'Your messages wait for their numbers.',
     diverged: {
       label: 'Stopped here',
       headline: 'The conversation on this computer differs from the group’s.',
@@ -201,22 +198,13 @@ export const group = {
       headline: (by: string) =>
         `${by} has retired this device. Your other devices stay in the group.`,
     },
-    alone: {
-      headline: 'Nobody else is here.',
-      detail: (who: string) => `Your messages are sent as soon as ${who || 'somebody'} is back.`,
-    },
+    alone: (who: string) => `Your messages are sent as soon as ${who || 'somebody'} is back.`,
     opening: {
       headline: 'Getting the conversation from the others.',
       detail: 'You can write already.',
     },
-    others: (people: number) => `${people} others`,
-    few: {
-      headline: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
-      detail: 'The others catch up when one of you is online, too.',
-      composer: 'Whoever is online sees your messages at once. The others get them later.',
-    },
+    few: 'The others catch up when one of you is online, too.',
     catchingUp: {
-      label: (percent: number) => `Catching up ${percent}%`,
       headline: 'Catching up.',
       detail: (at: number, target: number) =>
         `${count(at)} of ${count(target)} are here. You can write already.`,
@@ -232,14 +220,7 @@ export const group = {
       nobody: 'Nobody leads.',
       you: 'Your computer leads: it numbers the messages.',
       other: (name: string) => `${name}’s computer leads: it numbers the messages.`,
-      allSent: (others: readonly string[]) => `${and(['You', ...others])} are online.`,
-      first: 'Nobody else is here yet.',
       onlyYou: 'People who join later can read what you write now.',
-      sending: (messages: number) =>
-        plural(messages, {
-          one: '1 message is on its way.',
-          other: `${count(messages)} messages are on their way.`,
-        }),
     },
     takingOver: {
       you: 'You are taking the lead.',

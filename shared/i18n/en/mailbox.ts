@@ -99,8 +99,6 @@ export const mailbox = {
     probed: (keeping: number, all: number) =>
       `Mailbox: ${count(keeping)} of ${count(all)} ${plural(all, { one: 'server', other: 'servers' })} passed the test.`,
 
-    /** Shown while the user is the only one online. */
-    alone: 'What you write waits in the mailbox for the others.',
     row: {
       on: (who: string) => `${who} switched the mailbox on: sealed messages wait on servers`,
       off: (who: string) => `${who} switched the mailbox off`,

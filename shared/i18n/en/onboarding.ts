@@ -230,8 +230,6 @@ export const onboarding = {
     elseByHand: 'Without this, open Lockstep again after a restart.',
     cancel: 'Cancel joining',
     cancelAndDelete: 'Cancel and delete',
-    /** Shown above the composer to a user whose admission was delayed. */
-    welcome: 'You are in. Welcome!',
     /** Messages written before admission. */
     early: {
       title: 'Your first messages',

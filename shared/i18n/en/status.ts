@@ -26,7 +26,6 @@ export const status = {
     address: 'Address',
     id: (id: number) => `id ${id}`,
     online: 'online',
-    away: 'away',
     /** The window title when several peers run side by side: “Peer 3 · leader”. */
     windowTitle: (name: string, role: string) => `${name} · ${role.toLowerCase()}`,
     /** Shown in a narrow window's header, after the user's own role. */
@@ -34,6 +33,8 @@ export const status = {
     /** `who` is null for this user; `time` is null if it is not known here. */
     takeover: (who: string | null, time: string | null) =>
       `${who === null ? 'You have a higher id, and take' : `${who} has a higher id, and takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
+    takeoverWithoutId: (who: string | null, time: string | null) =>
+      `${who === null ? 'You take' : `${who} takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
   },
 
   gap: {

@@ -16,9 +16,6 @@ export const touch = {
 
   browser: {
     mark: 'in a browser',
-    members: (people: number) => (people === 1 ? '1 member' : `${people} members`),
-    unconnected: 'You can write at any time.',
-    unconnectedDetail: 'Whoever is away gets it later.',
     member: (name: string) =>
       `${name} takes part in a browser. The group never waits for a browser. Whoever provides the page could read along.`,
     role: 'Learner',

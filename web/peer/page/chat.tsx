@@ -3,6 +3,7 @@ import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
 import { isIphoneIcon, isIphoneTab } from '../../../renderer/browser-kind.ts';
+import { Banner } from '../../../renderer/features/shell/banner.tsx';
 import { HostHint } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
 import { HostMenuItems } from '../../../renderer/features/touch/touch-header.tsx';
@@ -110,36 +111,38 @@ function ChatPage(props: {
     usePage.setState({ questions: questions.filter((other) => other.group !== group) });
   };
   const { update } = pageTexts();
-  /** One note at a time, the most urgent one. */
-  const note = (): ReactElement | null => {
-    if (warnsOfStorage) return <StorageHint retention={retention} />;
-    if (isEmptyIcon) return <PasteHint worker={props.worker} />;
-    if (question !== undefined) {
-      const onAnswer = (isWanted: boolean): void => answer(question, isWanted);
-      return (
-        <HistoryQuestion key={question.group} entries={question.entries} onAnswer={onAnswer} />
-      );
-    }
-    if (isUpdateReady) {
-      return (
-        <aside className="page-note">
-          {update.ready}
-          <button type="button" className="button" onClick={props.onUpdate}>
-            {update.take}
-          </button>
-        </aside>
-      );
-    }
-    return null;
-  };
-  const above = note();
   const loading = <PageLoading name={title || props.invitedTo} />;
-  const offer = (
-    <Offer isCrowded={above !== null} worker={props.worker} onNotify={props.onNotify} />
-  );
+  const offer = <Offers worker={props.worker} onNotify={props.onNotify} />;
   return (
     <div className="page-chat">
-      {above}
+      {warnsOfStorage && (
+        <Banner kind="storage">
+          <StorageHint retention={retention} />
+        </Banner>
+      )}
+      {isEmptyIcon && (
+        <Banner kind="paste-link">
+          <PasteHint worker={props.worker} />
+        </Banner>
+      )}
+      {question !== undefined && (
+        <Banner key={question.group} kind="long-history">
+          <HistoryQuestion
+            entries={question.entries}
+            onAnswer={(isWanted) => answer(question, isWanted)}
+          />
+        </Banner>
+      )}
+      {isUpdateReady && (
+        <Banner kind="update">
+          <aside className="page-note">
+            {update.ready}
+            <button type="button" className="button" onClick={props.onUpdate}>
+              {update.take}
+            </button>
+          </aside>
+        </Banner>
+      )}
       <div className="page-app">
         <HostHint value={offer}>
           <HostMenuItems value={<InstallMenuItem />}>
@@ -155,27 +158,25 @@ function ChatPage(props: {
   );
 }
 
-/** The one note above the composer. `isCrowded`: the page has a note at its top. */
-function Offer(props: {
-  readonly isCrowded: boolean;
-  readonly worker: WorkerClient;
-  readonly onNotify: () => void;
-}) {
+/** The page's banners above the composer. */
+function Offers(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
   const step = useInstallOffer();
   const isExplained = step === 'explained';
-  if (props.isCrowded && !isExplained) return null;
-  const install = step !== null && (
-    <div className="page-install" data-asked={isExplained}>
-      {isIphoneTab ? (
-        <AddIconHint isExplained={isExplained} worker={props.worker} />
-      ) : (
-        <InstallHint isExplained={isExplained} />
+  const unasked = isIphoneTab ? 'iphone-icon' : 'install';
+  return (
+    <>
+      <NotificationHint onAccept={props.onNotify} />
+      {step !== null && (
+        <Banner kind={isExplained ? 'install-steps' : unasked}>
+          {isIphoneTab ? (
+            <AddIconHint isExplained={isExplained} worker={props.worker} />
+          ) : (
+            <InstallHint isExplained={isExplained} />
+          )}
+        </Banner>
       )}
-    </div>
+    </>
   );
-  // An iPhone notifies only from the Home Screen.
-  if (install !== false && (isExplained || isIphoneTab)) return install;
-  return <NotificationHint onAccept={props.onNotify}>{install}</NotificationHint>;
 }
 
 function HistoryQuestion(props: {

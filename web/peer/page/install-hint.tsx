@@ -81,7 +81,7 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
   const { accept, byHand, offer } = pageTexts().install;
   const selected = useChat(({ app }) => app.selected);
   const box = useRef<HTMLDivElement>(null);
-  // A notice may hide it. Once it has been seen, the next visit does without it.
+  // Another screen may cover it. Once it has been seen, the next visit does without it.
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;

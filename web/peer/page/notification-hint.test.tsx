@@ -38,7 +38,7 @@ test.each([
   onTestFinished(chat.close);
   render(
     <ChatProvider chat={chat}>
-      <NotificationHint onAccept={() => setState('on', true)}>{null}</NotificationHint>
+      <NotificationHint onAccept={() => setState('on', true)} />
     </ChatProvider>,
   );
   const { offer, on } = group === 'joining' ? joining : usual;

@@ -7,6 +7,7 @@ import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { ringReachOf } from '../../../shared/push/reach.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
+import { Banner } from '../../../renderer/features/shell/banner.tsx';
 
 interface Props {
   readonly onAccept: () => void;
@@ -28,8 +29,7 @@ export function NotificationPermission({ children, onAccept }: Props) {
   return <MissingNotificationPermission value={missing}>{children}</MissingNotificationPermission>;
 }
 
-/** `children` is the note that waits until this one is answered. */
-export function NotificationHint({ children, onAccept }: Props) {
+export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();
   const settings = useChat(({ app }) => app.settings);
@@ -44,10 +44,10 @@ export function NotificationHint({ children, onAccept }: Props) {
   const reach = useChat(({ status }) => ringReachOf(isJoining ? null : status, FORWARDER !== null));
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
-  if (!isWanted || state === 'impossible' || state === dismissed) return children;
+  if (!isWanted || state === 'impossible' || state === dismissed) return null;
   // What to expect of them is said once, from the tap until the user's next message.
-  if (state === 'on' && accepted?.lastSent !== lastSent) return children;
-  if (isJoining && state === 'needs-home-screen') return children;
+  if (state === 'on' && accepted?.lastSent !== lastSent) return null;
+  if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
   const words = { ...usual, ...(isJoining && joining) };
   const text = {
@@ -69,9 +69,11 @@ export function NotificationHint({ children, onAccept }: Props) {
   };
   const action = state === 'unasked' ? { words: words.accept, run: accept } : undefined;
   return (
-    <ComposerHint Icon={Bell} action={action} onClose={close}>
-      {text}
-      {isLimited && <small className="page-note-limit"> {words.limits[reach]}</small>}
-    </ComposerHint>
+    <Banner kind="notifications">
+      <ComposerHint Icon={Bell} action={action} onClose={close}>
+        {text}
+        {isLimited && <small className="page-note-limit"> {words.limits[reach]}</small>}
+      </ComposerHint>
+    </Banner>
   );
 }

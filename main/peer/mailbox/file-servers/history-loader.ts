@@ -51,13 +51,20 @@ interface Verified {
 
 export class HistoryLoader {
   readonly jobs: JobPool;
-  /** See `MailboxStatus.historyFraction`. */
-  fraction: number | null = null;
+  #fraction: number | null = null;
   readonly #deps: HistoryLoaderDeps;
 
   constructor(deps: HistoryLoaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
+  }
+
+  /** See `MailboxStatus.historyFraction`. */
+  get fraction(): number | null {
+    const { offers, triedOffer } = this.#deps.state.data.blobs;
+    return (
+      this.#fraction ?? (offers.some(({ offer }) => offerIdOf(offer) !== triedOffer) ? 0 : null)
+    );
   }
 
   onLetter({ blobs: section, checkpoints, sender, welcome }: Letter): void {
@@ -90,7 +97,7 @@ export class HistoryLoader {
         .map(({ offer }) => offer.key)
         .sort()
         .join();
-    this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.fraction = null)));
+    this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.#fraction = null)));
   }
 
   get #commit(): Seq {
@@ -227,7 +234,7 @@ export class HistoryLoader {
   }
 
   #report(fraction: number): void {
-    this.fraction = fraction;
+    this.#fraction = fraction;
     this.#deps.wakeWithin(0);
   }
 }

@@ -1,0 +1,78 @@
+/** Says that nothing can be sent: the computer which serves the page, or every server of the mailbox, is out of reach. */
+import { WifiOff } from 'lucide-react';
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { isAlone, isPageCutOff } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { reachOf } from '../../text/reach.ts';
+import { Banner } from './banner.tsx';
+
+/** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
+const SHOWN_AFTER_MS = 3_000;
+
+/** Whether this is a page from a member's computer, with no connection to it. */
+export function useIsHostGone(): boolean {
+  const isCutOff = useChat((chat) => chat.status !== null && isPageCutOff(chat));
+  // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
+  return isCutOff && location.pathname === '/';
+}
+
+/** Whether this peer reaches neither a member nor a relay of the group's mailbox. */
+export function isOffline({ status }: ChatState): boolean {
+  if (status === null || !isAlone(status)) return false;
+  const relays = status.mailbox?.relays ?? [];
+  return relays.length > 0 && relays.every(({ state }) => state === 'unreachable');
+}
+
+export function ConnectionNotice() {
+  const isHostGone = useIsHostGone();
+  const hasNoConnection = useChat(isOffline);
+  // A hidden page closes its connections itself.
+  const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
+  if (!isVisible || !(isHostGone || hasNoConnection)) return null;
+  return (
+    <DelayedNotice>{isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}</DelayedNotice>
+  );
+}
+
+function subscribeVisibility(onChange: () => void): () => void {
+  document.addEventListener('visibilitychange', onChange);
+  return () => document.removeEventListener('visibilitychange', onChange);
+}
+
+function DelayedNotice({ children }: { readonly children: ReactNode }) {
+  const [isDue, setDue] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setDue(true), SHOWN_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  if (!isDue) return null;
+  return (
+    <Banner kind="no-connection">
+      <div className="notice host-gone" role="status">
+        <WifiOff size={16} aria-hidden />
+        {children}
+      </div>
+    </Banner>
+  );
+}
+
+/** A browser can't tell a computer that is off from one with a new address, so the text covers both. */
+function HostGone() {
+  const { gone, goneAdvice, goneHint, goneLocal, goneMore } = t.phones;
+  const { advice, hint, more } =
+    reachOf([`${location.hostname}:80`]) === 'network'
+      ? goneLocal
+      : { advice: [goneAdvice], hint: goneHint, more: goneMore };
+  return (
+    <details>
+      <summary>
+        <span>{gone}</span> {hint} <u>{more}</u>
+      </summary>
+      {advice.map((words) => (
+        <p key={words}>{words}</p>
+      ))}
+    </details>
+  );
+}
