@@ -10,6 +10,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { invitationWith } from '../../text/invite-link.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { defaultInviteTerms } from './use-invites.ts';
+import { Banner } from '../shell/banner.tsx';
 
 const NAMES_MAX = 3;
 
@@ -57,22 +58,26 @@ function Notice() {
 
   const why = people.every((one) => one.why === 'expired') ? 'expired' : 'used';
   return (
-    <div className="notice" role="status">
-      <UserX size={16} aria-hidden />
-      <p>{step === 'copied' ? words.copied(who) : words[why](who, people.length)}</p>
-      {step !== 'copied' && (
-        <button
-          type="button"
-          className="button"
-          disabled={step === 'making'}
-          onClick={() => void makeRoom()}
-        >
-          {words.makeRoom}
-        </button>
-      )}
-      <DismissButton
-        onClick={() => void dismissTurnedAway({ state: step === 'copied' ? 'answered' : 'muted' })}
-      />
-    </div>
+    <Banner kind="turned-away">
+      <div className="notice" role="status">
+        <UserX size={16} aria-hidden />
+        <p>{step === 'copied' ? words.copied(who) : words[why](who, people.length)}</p>
+        {step !== 'copied' && (
+          <button
+            type="button"
+            className="button"
+            disabled={step === 'making'}
+            onClick={() => void makeRoom()}
+          >
+            {words.makeRoom}
+          </button>
+        )}
+        <DismissButton
+          onClick={() =>
+            void dismissTurnedAway({ state: step === 'copied' ? 'answered' : 'muted' })
+          }
+        />
+      </div>
+    </Banner>
   );
 }

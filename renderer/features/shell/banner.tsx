@@ -17,6 +17,7 @@ const PRIORITY = [
   'stopped',
   'forked',
   // Questions and news.
+  'turned-away',
   'chat-invitation',
   'turn',
   'long-history',
