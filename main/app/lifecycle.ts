@@ -14,7 +14,7 @@ import {
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { quitWarning } from '../peer/groups/window/quit-warning.ts';
+import { quitWarning, unfinishedFilesWarning } from '../peer/groups/window/quit-warning.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { AppDiscovery } from '../peer/groups/discovery.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
@@ -30,6 +30,8 @@ import { focusWindow } from './window/window.ts';
 const shutdownStepMs = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
 const handOverMs = 3_000;
+/** Time for the renderer to turn the files that the user has sent into records, before the user is asked; milliseconds. */
+const sendingMs = 3_000;
 
 export interface ShutdownOptions {
   readonly manager: GroupManager;
@@ -69,11 +71,13 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
       const mayStop = async (): Promise<boolean> =>
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
         (await mayEnd(window, closing.manager, sessionEnd));
-      if (!staysInTray && !isAlwaysOn && !sessionEnd.aborted) await closing.manager.flushMail();
-      const staysOpen =
-        !staysInTray && (isAlwaysOn || (await staysOpenForInvitees(window, closing, sessionEnd)));
+      const ends = !staysInTray && !isAlwaysOn && (await mayStopSending(window, sessionEnd));
+      if (ends && !sessionEnd.aborted) await closing.manager.flushMail();
+      const staysOpen = ends
+        ? await staysOpenForInvitees(window, closing, sessionEnd)
+        : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
-      else if (!staysInTray && (await mayStop())) {
+      else if (ends && (await mayStop())) {
         await leaveAndQuit(window, closing);
         return;
       }
@@ -119,6 +123,12 @@ function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOpt
   });
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, quit);
   return end.signal;
+}
+
+/** Lets the renderer finish the files that it is preparing or copying, and asks for confirmation if that takes long. */
+async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): Promise<boolean> {
+  if (sessionEnd.aborted || (await askRenderer(window, 'beforequit', sendingMs))) return true;
+  return sessionEnd.aborted || confirm(window, sessionEnd, unfinishedFilesWarning());
 }
 
 /** Asks for confirmation if there are unreplicated messages or files, except at shutdown or logout. */
@@ -205,16 +215,28 @@ async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Pr
  * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
 async function flushRenderer(window: BrowserWindow): Promise<void> {
+  await askRenderer(window, 'pagehide', handOverMs);
+}
+
+/** Dispatches an event that collects the renderer's promises. Resolves with whether they have settled in time. */
+async function askRenderer(
+  window: BrowserWindow,
+  event: 'beforequit' | 'pagehide',
+  timeoutMs: number,
+): Promise<boolean> {
   const page = window.webContents;
-  if (page.isDestroyed() || page.isCrashed()) return;
+  if (page.isDestroyed() || page.isCrashed()) return true;
+  let isSettled = false;
   const answered = page
     .executeJavaScript(`{
       const detail = [];
-      dispatchEvent(new CustomEvent('pagehide', { detail }));
+      dispatchEvent(new CustomEvent('${event}', { detail }));
       Promise.allSettled(detail).then(() => 0);
     }`)
-    .catch(() => undefined);
-  await withTimeout(answered, handOverMs);
+    .catch(() => undefined)
+    .then(() => (isSettled = true));
+  await withTimeout(answered, timeoutMs);
+  return isSettled;
 }
 
 /** Notifies that the app keeps running: every time while a join is unfinished, otherwise once. */

@@ -5,12 +5,21 @@
 
 /** Returns an unsubscribe function. */
 export function onBeforeUnload(work: () => Promise<unknown>): () => void {
+  return listen('pagehide', work);
+}
+
+/** For work that a quit would undo: the app waits for it, or asks the user. Returns an unsubscribe function. */
+export function onBeforeQuit(work: () => Promise<unknown>): () => void {
+  return listen('beforequit', work);
+}
+
+function listen(type: string, work: () => Promise<unknown>): () => void {
   const listener = (event: Event): void => {
     const done = work();
     if (event instanceof CustomEvent) (event.detail as Promise<unknown>[]).push(done);
   };
-  window.addEventListener('pagehide', listener);
-  return () => window.removeEventListener('pagehide', listener);
+  window.addEventListener(type, listener);
+  return () => window.removeEventListener(type, listener);
 }
 
 /** Runs the {@link onBeforeUnload} callbacks now, for a page that is about to reload itself. */

@@ -21,7 +21,7 @@ import {
   probeAttachment,
   reducedPictureOf,
 } from './file-metadata.ts';
-import { onBeforeUnload } from '../before-unload.ts';
+import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type DraftScope, draftScopeIn, isDraftShown, topicFor } from '../topics.ts';
 
@@ -124,8 +124,10 @@ export class DraftAttachments {
       if (draftAttachments !== before.draftAttachments) this.#stored.mirror(draftAttachments);
     });
     const stopBeforeUnload = onBeforeUnload(() => this.#stored.untilStored());
+    const stopBeforeQuit = onBeforeQuit(() => this.#uploadQueue);
     return () => {
       stopMirror();
+      stopBeforeQuit();
       stopBeforeUnload();
     };
   }

@@ -3,6 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { ok } from '../../../shared/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
 
@@ -42,4 +43,21 @@ test('the caption of an unfinished upload returns to the draft when the app quit
   void chat.actions.sendFiles({ text: 'For the tent', re: null });
   window.dispatchEvent(new Event('pagehide'));
   expect(asked('returnToDraft')).toEqual([{ group: 'here', text: 'For the tent' }]);
+});
+
+test('a quit waits for the files that are being sent, and for no others', async () => {
+  const begun = Promise.withResolvers<void>();
+  const asked = await open({ beginFile: () => begun.promise.then(() => ok(null)) });
+  const untilQuit = async () => {
+    const detail: Promise<unknown>[] = [];
+    window.dispatchEvent(new CustomEvent('beforequit', { detail }));
+    await Promise.all(detail);
+    return asked('sendFile').length;
+  };
+  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
+  expect(await untilQuit()).toBe(0);
+  void chat.actions.sendFiles({ text: '', re: null });
+  const sentAtQuit = untilQuit();
+  begun.resolve();
+  expect(await sentAtQuit).toBe(2);
 });

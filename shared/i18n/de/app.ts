@@ -240,6 +240,10 @@ export const app = {
         one: 'Trotzdem schließen: Sie wird beim nächsten Mal gesendet',
         other: 'Trotzdem schließen: Sie werden beim nächsten Mal gesendet',
       }),
+    unfinished: {
+      message: 'Deine Dateien sind noch nicht gesendet.',
+      detail: 'Schließt du Lockstep jetzt, musst du sie noch einmal senden.',
+    },
     files: {
       question: (files: number, groups: readonly string[]) =>
         plural(files, {

@@ -239,6 +239,11 @@ export const app = {
         one: 'Close anyway: it is sent next time',
         other: 'Close anyway: they are sent next time',
       }),
+    /** The files are still being prepared or copied. */
+    unfinished: {
+      message: 'Your files have not been sent yet.',
+      detail: 'If you close Lockstep now, you have to send them again.',
+    },
     /** Other members have the message, but none has its file. */
     files: {
       question: (files: number, groups: readonly string[]) =>

@@ -9,6 +9,12 @@ interface ClosingQuestion {
   readonly buttons: [keep: string, close: string];
 }
 
+/** For files that the user has sent, and that are no records yet. */
+export function unfinishedFilesWarning(): ClosingQuestion {
+  const { files, keepRunning, unfinished } = t.closing;
+  return { ...unfinished, buttons: [keepRunning, files.close] };
+}
+
 /** Null if everything is replicated. Unsent messages take precedence, since their files are held up with them. */
 export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuestion | null {
   const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
