@@ -46,6 +46,8 @@ export class MailJoiner {
   readonly #alarm = new Alarm(() => void this.post());
   /** The post that is not built yet. */
   #waiting: Promise<void> | null = null;
+  /** The last post has reached too few relays. */
+  #hasFailed = false;
   #hasNotice = false;
   #isUnanswered = false;
   /** Any holder of the link can post under it, so a notice there is only reported. */
@@ -69,6 +71,13 @@ export class MailJoiner {
   async flush(): Promise<void> {
     const { greetings, state } = this.#deps;
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
+  }
+
+  /** A relay has been connected and read, so the cause of a failed post may be over. */
+  resume(): void {
+    if (!this.#hasFailed) return;
+    this.#hasFailed = false;
+    void this.flush();
   }
 
   /** Returns false if the item is no notice of refusals. */
@@ -143,12 +152,12 @@ export class MailJoiner {
     });
     if (this.#abort.signal.aborted) return;
     const isPosted = result !== null && result.storedAt.length > 0;
+    this.#hasFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
     this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
     joining.requestedAt = wallNow();
     state.changed();
-    if (result.storedAt.length >= Math.min(2, joining.relays.length))
-      greetings.markPosted(records.length);
+    if (!this.#hasFailed) greetings.markPosted(records.length);
     onChange();
   }
 }

@@ -152,6 +152,7 @@ export class MailService {
       machine: state.machine,
       relays,
       onItem: (item) => this.#receive(item),
+      onSynced: () => this.#joiner?.resume(),
       onChange: () => this.wake(),
     });
     this.#reader = new MailReader({

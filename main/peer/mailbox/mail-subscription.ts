@@ -10,6 +10,8 @@ export interface MailSubscriptionDeps {
   readonly machine: MailMachine;
   readonly relays: Relays;
   readonly onItem: (item: RelayItem) => void;
+  /** A relay has served all that it had stored. */
+  readonly onSynced: () => void;
   /** A relay has served an event or all of them, or its status has changed. */
   readonly onChange: () => void;
 }
@@ -57,6 +59,7 @@ export class MailSubscription {
       },
       synced: (relay, at) => {
         machine.synced(relay, at);
+        this.#deps.onSynced();
         onChange();
       },
       changed: onChange,

@@ -47,8 +47,8 @@ export interface RelaySubscription {
   readonly close: () => void;
 }
 
-/** Posts get a relay's tokens in this order, and FIFO within one priority. */
-export type PostPriority = 'signalling' | 'text' | 'welcome' | 'receipt';
+/** Posts get a relay's tokens in this order, and FIFO within one priority. A WebRTC `answer` or `offer` is ephemeral. */
+export type PostPriority = 'answer' | 'text' | 'welcome' | 'offer' | 'receipt';
 
 export interface OutgoingItem {
   /** The secp256k1 private key that signs the event. It also answers a relay's AUTH challenge. */

@@ -61,8 +61,6 @@ test('an independent relay accepts, stores and forwards the pool’s events', as
     signal: new AbortController().signal,
   });
   await post(writer, urls, 'live');
-  expect((await post(writer, urls, 'offer', { tag, priority: 'signalling' })).storedAt).toEqual(
-    urls,
-  );
+  expect((await post(writer, urls, 'offer', { tag, priority: 'offer' })).storedAt).toEqual(urls);
   await expect.poll(() => heard.texts).toEqual(['stored', 'live', 'offer']);
 });

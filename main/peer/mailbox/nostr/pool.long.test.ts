@@ -94,6 +94,17 @@ describe('posting', () => {
     expect(relays.map(({ counters }) => counters.openConnections)).toEqual([0, 0, 0]);
   });
 
+  test('a text leaves at once, however many offers have been posted or wait', async () => {
+    const { pool, urls } = setUp({});
+    const offers = Array.from({ length: 12 }, () =>
+      post(pool, urls, 'offer', { priority: 'offer' }),
+    );
+    await pass(SECOND);
+    for (const text of ['Yes', 'At nine'])
+      expect((await within(SECOND, post(pool, urls, text))).storedAt).toEqual(urls);
+    await within(MINUTE, Promise.all(offers));
+  });
+
   test('tokens go by the current priority, then by arrival; signalling is ephemeral', async () => {
     const { newPool, pool, urls, relays } = setUp({});
     for (let n = 0; n < 10; n++) void post(pool, urls, `burst ${n}`);
@@ -106,12 +117,12 @@ describe('posting', () => {
       build: async () => textItem('raised'),
       signal: new AbortController().signal,
     });
-    for (const priority of ['receipt', 'welcome', 'text', 'signalling'])
+    for (const priority of ['receipt', 'welcome', 'text', 'answer'])
       void post(pool, urls, priority, { priority, tag: TAG });
     await pass(SECOND);
     late = 'text';
     await pass(2 * MINUTE);
-    expect(heard.texts.slice(10)).toEqual(['signalling', 'raised', 'text', 'welcome', 'receipt']);
+    expect(heard.texts.slice(10)).toEqual(['answer', 'raised', 'text', 'welcome', 'receipt']);
     const kinds = relays[0].sent
       .filter(({ message }) => message[0] === 'EVENT')
       .map(({ message }) => message[1].kind);
@@ -209,7 +220,7 @@ describe('posting', () => {
 
   test('a refused ephemeral event pauses signalling, and no text', async () => {
     const { pool, relays, urls } = setUp({ clockOffsetMs: 2 * MINUTE });
-    const signal = (text) => post(pool, urls, text, { priority: 'signalling' });
+    const signal = (text) => post(pool, urls, text, { priority: 'answer' });
     expect((await within(SECOND, signal('refused'))).storedAt).toEqual([]);
     const next = signal('next');
     expect((await within(SECOND, post(pool, urls, 'text'))).storedAt).toEqual(urls);
@@ -220,7 +231,7 @@ describe('posting', () => {
 
   test('an ephemeral event that meets the rate limit pauses texts too', async () => {
     const { pool, urls } = setUp({ refuse: 'rate-limited: wait' });
-    await within(SECOND, post(pool, urls, 'offer', { priority: 'signalling' }));
+    await within(SECOND, post(pool, urls, 'offer', { priority: 'answer' }));
     expect(await within(30 * SECOND, post(pool, urls, 'text'))).toBe('still waiting');
   });
 

@@ -9,11 +9,15 @@ import type { RelayConnection } from './relay-connection.ts';
 import { refusalOf } from './reply.ts';
 
 const RANKS: Readonly<Record<PostPriority, number>> = {
-  signalling: 0,
+  answer: 0,
   text: 1,
   welcome: 2,
-  receipt: 3,
+  offer: 3,
+  receipt: 4,
 };
+
+/** Offers leave this many tokens to texts: a page repeats them in each of its groups, also when no computer is on to answer. */
+const OFFER_RESERVE = 2;
 
 interface WaitingPost {
   readonly request: PostRequest;
@@ -77,9 +81,11 @@ export class PostQueue {
     // A post that must wait reserves a token on each of its relays, so that later ones can't starve it.
     const reserved = new Map<RelayConnection, number>();
     for (const { post, priority } of ranked) {
-      const kind = priority === 'signalling' ? EPHEMERAL_KIND : STORED_KIND;
+      const kind = priority === 'offer' || priority === 'answer' ? EPHEMERAL_KIND : STORED_KIND;
       const usable = post.relays.filter((relay) => relay.isUsable && takes(relay, kind));
-      const targets = distinctBy(addressOf, this.#ready(usable, reserved)).slice(0, COPIES);
+      const spare = priority === 'offer' ? OFFER_RESERVE : 0;
+      const ready = this.#ready(usable, (relay) => spare + (reserved.get(relay) ?? 0));
+      const targets = distinctBy(addressOf, ready).slice(0, COPIES);
       if (
         targets.length > 0 &&
         targets.length >= Math.min(COPIES, distinctBy(addressOf, usable).length)
@@ -100,12 +106,10 @@ export class PostQueue {
   /** The open relays with a spare token, least recently used first. */
   #ready(
     relays: readonly RelayConnection[],
-    reserved?: ReadonlyMap<RelayConnection, number>,
+    reservedAt: (relay: RelayConnection) => number = () => 0,
   ): RelayConnection[] {
     return relays
-      .filter(
-        (relay) => relay.session !== null && relay.limiter.tokens > (reserved?.get(relay) ?? 0),
-      )
+      .filter((relay) => relay.session !== null && relay.limiter.tokens > reservedAt(relay))
       .toSorted((a, b) => (this.#lastTurns.get(a) ?? 0) - (this.#lastTurns.get(b) ?? 0));
   }
 

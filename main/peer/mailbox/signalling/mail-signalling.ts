@@ -91,7 +91,7 @@ export class MailSignalling implements Signalling {
       void relays
         .post({
           relays: directory.relays(),
-          priority: () => 'signalling',
+          priority: () => 'offer',
           signal: over.signal,
           build,
         })

@@ -131,7 +131,7 @@ export class OfferResponder {
       return { signer: keys.signer, tag, content: sealAnswer(offer.replyKey, sdp) };
     };
     const post = (): void =>
-      void relays.post({ relays: directory.relays(), priority: () => 'signalling', signal, build });
+      void relays.post({ relays: directory.relays(), priority: () => 'answer', signal, build });
     const { of, place } = directory.turn();
     const turn = (place + of - (offer.attempt % of)) % of;
     const timers = [setTimeout(post, turn * TURN_MS), setTimeout(drop, ANSWER_MS)];

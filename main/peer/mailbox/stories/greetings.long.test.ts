@@ -126,13 +126,16 @@ test('a peer whose host has lost its greetings still writes', async () => {
   await until(async () => expect(await finalTexts(guest)).toEqual(['hi', 'again']));
 });
 
-test('a greeting on one of two relays is not called sent', async () => {
+test('a greeting on one of two relays is not called sent, and is posted again when the other is back', async () => {
   const world = await World.create();
   const invite = await inviteOf(world.person(2, 'Ada'));
   world.relays[0]?.disappear();
   const early = earlyStore('hi');
-  await requestToJoin(world.person(1, 'Mia'), invite, { early });
+  const guest = await world.person(1, 'Mia').start({ invite, early });
+  await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
   expect(early.read()).toMatchObject([{ kind: 'greeting', isPosted: false }]);
+  world.relays[0]?.reappear();
+  await until(() => expect(early.read()).toMatchObject([{ isPosted: true }]));
 });
 
 test('a second invite for a waiting join admits one person, with one greeting', async () => {
