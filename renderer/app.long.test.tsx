@@ -245,8 +245,7 @@ test('a joining user can queue messages and delete them', async () => {
   act(() =>
     fake.change(appView({ groups: [groupCard({ early: [{ kind: 'queued', text: 'Hello' }] })] })),
   );
-  const early = screen.getByRole('list', { name: t.joining.early.title });
-  within(early).getByText('Hello');
+  within(screen.getByRole('article')).getByText('Hello');
   screen.getByRole('button', { name: 'Cancel and delete' });
   await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
   expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { assertNever } from '../shared/assert.ts';
 import { language as spoken } from '../shared/i18n/texts.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
+import { EarlyChat } from './features/direct/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
 import { JoinRequestNotice } from './features/invite/nearby.tsx';
@@ -23,6 +24,7 @@ import { type Sidebars, useSidebars } from './features/shell/use-sidebars.ts';
 import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
 import { saveDrafts } from './store/before-unload.ts';
+import { earlyChatId } from './store/direct.ts';
 import { titleOf } from './store/role.ts';
 import { useChat } from './store/store-context.tsx';
 import { ErrorBoundary } from './ui/error-boundary.tsx';
@@ -61,7 +63,8 @@ function Layout() {
   const sides = useSidebars();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');
-  const hasHead = useChat((state) => state.phase.kind === 'joining') || isOpen;
+  const hasHead =
+    useChat((state) => state.phase.kind === 'joining' || earlyChatId(state) !== null) || isOpen;
   const [attempt, setAttempt] = useState(1);
   return (
     <div className="app">
@@ -94,6 +97,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const { selected, start } = useChat((state) => state.app);
   // Held here so that the form keeps its values after a refused or cancelled attempt.
   const [typed, setTyped] = useState<Partial<StartFormValues>>({});
+  const earlyChat = useChat(earlyChatId);
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;
   useEffect(() => {
@@ -104,6 +108,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   useEffect(() => {
     if (phase.kind === 'open') setTyped({});
   }, [phase.kind]);
+  if (earlyChat !== null) return <EarlyChat key={earlyChat} sides={sides} />;
   switch (phase.kind) {
     case 'loading':
     case 'opening':

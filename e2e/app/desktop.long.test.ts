@@ -106,7 +106,7 @@ test.skipIf(!canPlay)(
     await app.joinByLink(invite);
     await app.page.getByText(t.joining.needed.computer('Ben')).waitFor();
     await app.say('Hello, this is Ada.');
-    await app.page.getByText(t.joining.early.waits).waitFor();
+    await app.page.getByText(t.delivery.sending).waitFor();
     await app.saveScreenshots('waiting-at-the-door');
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.joining.goesOn.title} |`));

@@ -32,6 +32,8 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
   await phone.say('Is it a surprise for Cleo?');
 
   await ada.page.getByText(t.direct.wantsToWrite('Ben')).waitFor();
+  await button(ada, t.direct.show).click();
+  await ada.conversation.getByText('Is it a surprise').waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.saveScreenshots('direct-invitation');
   await button(ada, t.direct.block).click();
@@ -49,7 +51,6 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
       .toEqual(['Is it a surprise for Cleo?', 'It is. Not a word!']);
   }
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
-  await ben.conversation.getByText(t.direct.accepted('Ada')).waitFor();
   await ben.page.getByText(t.direct.label).waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');

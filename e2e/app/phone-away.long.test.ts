@@ -28,7 +28,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
   await page.getByText(english.notifications.joining.on).waitFor();
   await phone.say('I do');
-  await page.getByText(t.joining.early.sent, { exact: true }).waitFor();
+  await page.getByText(t.delivery.sent, { exact: true }).waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');
   // The link, tapped again, leads to the chat, and Back leads out of it.
   await page.goto(site.url);
@@ -145,7 +145,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   await phone.accept('Mia');
   await page.getByText(t.mailbox.joining.inBrowser.next('Ada', false)).waitFor();
   await phone.say('Hello');
-  await page.getByText(t.joining.early.sent, { exact: true }).waitFor();
+  await page.getByText(t.delivery.sent, { exact: true }).waitFor();
   const back = await restart();
   await page.getByRole('heading', { name: t.mailbox.joining.ended.title }).waitFor();
   await phone.app.saveScreenshots('phone-invitation-ended');

@@ -65,7 +65,7 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   // Mia asks while nobody is on, and never opens her page again. Ben's phone lets her in.
   const mia = await subscriber(service, url, 'Mia', false);
   await mia.phone.say('Hello');
-  await mia.phone.app.page.getByText(t.joining.early.sent, { exact: true }).waitFor();
+  await mia.phone.app.page.getByText(t.delivery.sent, { exact: true }).waitFor();
   await mia.close();
   await ben.phone.app.page.goto(home);
   await expect.poll(mia.rings).toEqual([t.joining.isIn]);

@@ -114,7 +114,7 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
     await phone.saveScreenshot('webkit-mail-2-form');
     await phone.type(NAME, '\uE007');
     await say(phone, 'I do');
-    await phone.read(t.joining.early.sent);
+    await phone.read(t.delivery.sent);
     await phone.saveScreenshot('webkit-mail-3-waiting');
     await phone.reload();
     await phone.read('I do');

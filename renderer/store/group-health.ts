@@ -72,9 +72,9 @@ function describeLoneChat(
   if (status.direct === undefined) return null;
   const partner = partnerOf(status);
   if (partner === null) {
-    const [{ detail, headline, label }, name] = [t.direct.waiting, sanitizeLine(status.direct.to)];
+    const [{ empty, label }, name] = [t.direct, sanitizeLine(status.direct.to)];
     const isOwn = status.direct.founder === selfOf(status);
-    return isOwn ? { label, headline: headline(name), detail: detail(name) } : null;
+    return isOwn ? { label, headline: empty.title(name), detail: empty.words } : null;
   }
   const { detail, headline, label } = t.direct.left;
   return partner.departed === true

@@ -117,6 +117,8 @@ export interface GroupCard {
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
+  /** For a direct chat: the user's first texts that have left this device beside the invitation. */
+  readonly sentAhead?: readonly MessageId[];
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
@@ -139,6 +141,8 @@ export interface GroupCard {
   readonly shownTopic?: TopicId;
   /** Messages queued until the user is admitted; absent if there are none. */
   readonly early?: readonly EarlyMessage[];
+  /** The name with which the user joins; only with `early`. */
+  readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */
@@ -233,8 +237,10 @@ export interface AppView {
   readonly start: StartView;
   readonly nearby: NearbyView;
   readonly devices?: DevicesView;
-  /** Absent if there is no unanswered invitation and no blocked person. */
+  /** Absent if there is no direct chat, no unanswered invitation and no blocked person. */
   readonly direct?: DirectView;
+  /** The id of the direct chat whose invitation is on screen. No group is selected then. */
+  readonly shownInvitation?: string;
   /** Absent until a group is open. */
   readonly recovery?: RecoveryView;
   /** Null unless an update is known. */
@@ -247,21 +253,36 @@ export interface AppView {
   readonly download?: string;
 }
 
-/** An invitation to a direct chat. */
-export interface ChatInvitationView {
+/** How a person appears in the group where a direct chat began. */
+export interface ChatFace {
+  readonly name: string;
+  readonly colour: number;
+  /** The picture's record in that group; absent unless its file is on this disk. */
+  readonly picture?: MessageId;
+}
+
+export interface FirstText {
+  readonly text: string;
+  readonly sentAt: number;
+}
+
+/** A direct chat as the group where it began knows it. The face is the other person's. */
+export interface DirectChatView extends ChatFace {
   /** The chat's group id, hex. */
   readonly chat: string;
-  /** The sender's name in `group`, through which the invitation has come. */
-  readonly name: string;
+  /** The group where it began. */
   readonly group: GroupRef;
+  readonly own: ChatFace;
+  /** What the other person has written first, until the chat opens here. */
+  readonly texts: readonly FirstText[];
 }
 
 export interface DirectView {
   /** The invitations that the user has not answered. */
-  readonly invitations: readonly ChatInvitationView[];
+  readonly invitations: readonly DirectChatView[];
+  /** The chats in the group list. */
+  readonly chats: readonly DirectChatView[];
   readonly blocked: readonly { readonly group: GroupRef; readonly person: PersonKey }[];
-  /** For each accepted chat that has not opened yet: what the other person has written first. */
-  readonly firstTexts: readonly { readonly group: GroupRef; readonly texts: readonly string[] }[];
 }
 
 /** A version of the app that is newer than this one. */

@@ -27,6 +27,8 @@ export interface CardSource {
   readonly phase: GroupPhase;
   /** Null until the group has been open once. */
   readonly stored: GroupSettings | null;
+  /** Known for a direct chat even before it opens. */
+  readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
   /** The invite link being joined with; empty without one. */
@@ -47,6 +49,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const diverged = status?.diverged === true || stored?.diverged === true;
   const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
   const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
+  const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
     ref,
     group: stored?.group ?? inviteGroupId(invite) ?? '',
@@ -54,10 +57,8 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,
-    ...(status?.direct !== undefined && {
-      isDirect: true,
-      colours: stored?.colours ?? coloursIn(status),
-    }),
+    ...(colours && { isDirect: true, colours }),
+    ...(stored?.sentAhead && { sentAhead: stored.sentAhead }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,

@@ -91,6 +91,8 @@ export class GroupSession implements GroupHandlers {
   /** The user's person; null until the peer is ready. */
   #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
+  /** Only for a direct chat. They outlast its stored join. */
+  #colours: ChatColours | undefined;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
@@ -225,6 +227,7 @@ export class GroupSession implements GroupHandlers {
       ref: this.ref,
       phase: this.phase,
       stored: this.#stored(),
+      colours: this.#chatColours(),
       status: this.#status,
       conversation: this.conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
@@ -343,9 +346,21 @@ export class GroupSession implements GroupHandlers {
   }
 
   setColours(colours: ChatColours): void {
-    if (isDeepEqual(colours, this.#stored()?.colours)) return;
-    this.#options.store.updateGroupLater(this.ref, { colours });
-    this.#options.changed();
+    const { changed, store } = this.#options;
+    const isNew = !isDeepEqual(colours, this.#chatColours());
+    const join = store.joins().find(({ ref }) => ref === this.ref);
+    this.#colours = colours;
+    store.updateGroupLater(this.ref, { colours });
+    if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
+    if (isNew) changed();
+  }
+
+  #chatColours(): ChatColours | undefined {
+    const { store } = this.#options;
+    this.#colours ??= (
+      this.#stored() ?? store.joins().find(({ ref }) => ref === this.ref)
+    )?.colours;
+    return this.#colours;
   }
 
   #topicReadState(): TopicReadState {
@@ -418,7 +433,9 @@ export class GroupSession implements GroupHandlers {
       },
       onOpened: ({ opening }, peer, hasWaited) => {
         this.#onStatus(peer.status());
-        if (hasWaited) notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
+        // A direct chat was on screen before the admission, and its next message notifies.
+        if (hasWaited && this.#chatColours() === undefined)
+          notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
       },
       onFinal: (attempt, entries) => {
         this.#events.onFinal(attempt.conversation, entries);

@@ -121,6 +121,8 @@ export const groupSchema = v.object({
   relaysCheckedAt: v.optional(number),
   /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),
+  /** See `GroupCard.sentAhead`. */
+  sentAhead: v.optional(v.array(v.string())),
   /** This peer's log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
   diverged: v.boolean(),
 });
@@ -140,6 +142,8 @@ export const joinSchema = v.object({
   code: v.nullable(v.string()),
   /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
   pickedId: v.optional(groupSchema.entries.id),
+  /** Only for a direct chat. */
+  colours: groupSchema.entries.colours,
 });
 
 export const earlySchema = v.array(

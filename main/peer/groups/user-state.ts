@@ -41,6 +41,7 @@ export class UserState implements GroupListener {
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
   readonly #log: UserStateOptions['log'];
   readonly #manager: UserStateOptions['manager'];
+  readonly #store: UserStateOptions['store'];
   readonly #direct: OnDemand<DirectService>;
   readonly #recovery: OnDemand<RecoveryService>;
   readonly #afterFirstScreen = lazy(
@@ -56,7 +57,7 @@ export class UserState implements GroupListener {
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => window().selectIfIdle(ref),
     });
-    [this.#log, this.#manager] = [log, manager];
+    [this.#log, this.#manager, this.#store] = [log, manager, settings];
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
       return new DirectService({ ...options, settings, devices });
@@ -104,6 +105,8 @@ export class UserState implements GroupListener {
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
       this.#direct.loaded?.onMessages(ref);
+    if (event.kind === 'deliveries-changed' || event.kind === 'status-changed')
+      this.#direct.loaded?.onProgress(ref);
     if (event.kind !== 'status-changed') return;
     const peer = this.#manager.get(ref)?.peer?.last;
     if (peer === undefined) return;
@@ -121,7 +124,10 @@ export class UserState implements GroupListener {
     service: OnDemand<DirectService> | OnDemand<RecoveryService>,
     untilNeeded?: () => Promise<void>,
   ): Promise<void> {
-    if (service.loaded === null) await this.#afterFirstScreen();
+    // The screen of a chat that is being joined shows the first texts, which the service holds.
+    const isShown =
+      service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
+    if (service.loaded === null && !isShown) await this.#afterFirstScreen();
     if (!this.#manager.hasEnded) await untilNeeded?.();
     if (!this.#manager.hasEnded) (await service.tryLoad(this.#log))?.repair();
   }
@@ -153,10 +159,11 @@ export class UserState implements GroupListener {
 }
 
 function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
-  const people = members.map(({ departed, features, key, name, person, removed }) => [
+  const people = members.map(({ departed, features, key, name, person, picture, removed }) => [
     key,
     name,
     person,
+    picture,
     features,
     departed,
     removed,

@@ -105,10 +105,13 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
 });
 
-/** Whether a row is the mailbox record that a direct chat writes automatically when it is founded. */
+/** Whether a row is one that every direct chat has: its founding, its automatic mailbox record, and the admission. */
 function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
-  if (status?.direct === undefined || above?.kind !== 'system') return false;
-  return row.about.kind === 'mailbox' && row.about.isOn && above.about.kind === 'founded';
+  if (status?.direct === undefined) return false;
+  const { about } = row;
+  if (about.kind === 'founded' || about.kind === 'joined') return true;
+  const isFirst = above?.kind === 'system' && above.about.kind === 'founded';
+  return about.kind === 'mailbox' && about.isOn && isFirst;
 }
 
 /** The author's name and colour and the state of a message. Null for other rows. */
@@ -145,7 +148,7 @@ function UnreadDivider() {
   );
 }
 
-function DayDivider({ day }: { readonly day: string }) {
+export function DayDivider({ day }: { readonly day: string }) {
   return (
     <div className="divider" role="separator" aria-label={day}>
       <span>{day}</span>

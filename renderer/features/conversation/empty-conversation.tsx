@@ -31,7 +31,6 @@ export function EmptyConversation(props: {
       <div className="list-empty">
         <h2>{t.direct.empty.title(partner)}</h2>
         <p>{t.direct.empty.words}</p>
-        {!hasOthers && <p>{t.direct.waiting.detail(partner)}</p>}
       </div>
     );
   }

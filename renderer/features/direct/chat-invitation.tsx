@@ -1,57 +1,71 @@
-/** Asks about the oldest unanswered invitation to a chat of two, above whatever is on screen. */
+/** Where an unanswered invitation to a chat of two shows outside its own screen: above a conversation, and in the group list. */
 import { MessageCircle } from 'lucide-react';
-import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { ChatInvitationView } from '../../../shared/ipc/contract.ts';
-import type { Args } from '../../../shared/ipc/requests.ts';
+import type { DirectChatView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { pictureAddressOf } from '../../store/direct.ts';
+import { useSharedUrl } from '../../store/files/shared-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { formatBrief } from '../../text/dates.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { useToday } from '../conversation/conversation-hooks.ts';
 import { Banner } from '../shell/banner.tsx';
 import './direct.css';
 
+/** Leads to the oldest invitation. Its push opens the shared group, and a phone shows no list beside that. */
 export function ChatInvitation() {
+  const { selectGroup } = useActions();
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
-  // Keyed, so that the focus does not stay on a button that now answers another sender.
-  return invitation === undefined ? null : (
+  if (invitation === undefined) return null;
+  return (
     <Banner kind="chat-invitation">
-      <Question key={invitation.chat} {...invitation} />
+      <div className="notice notice-news">
+        <MessageCircle size={16} aria-hidden />
+        <p role="status">{t.direct.wantsToWrite(sanitizeLine(invitation.name))}</p>
+        <button
+          type="button"
+          className="button"
+          onClick={() => void selectGroup({ group: invitation.chat })}
+        >
+          {t.direct.show}
+        </button>
+      </div>
     </Banner>
   );
 }
 
-function Question({ chat, group, name: sent }: ChatInvitationView) {
-  const { answerInvitation } = useActions();
-  const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
-  const [problem, setProblem] = useState<string | null>(null);
-  const name = sanitizeLine(sent);
-  const button = (answer: Args<'answerInvitation'>['answer']) => (
-    <button
-      type="button"
-      className={answer === 'accept' ? 'button button-primary' : 'button'}
-      onClick={() =>
-        void answerInvitation({ chat, answer }).then((answered) =>
-          setProblem(answered.ok ? null : answered.error.message),
-        )
-      }
-    >
-      {t.direct[answer]}
-    </button>
-  );
+export function PartnerAvatar({ chat }: { readonly chat: DirectChatView }) {
+  const picture = useSharedUrl(pictureAddressOf(chat));
+  const name = sanitizeLine(chat.name);
+  return <Avatar name={name} colour={chat.colour} size="large" picture={picture} />;
+}
+
+/** The list shows none of the texts: they are a stranger's until the user opens them. */
+export function InvitationLine(props: {
+  readonly invitation: DirectChatView;
+  readonly onChoose: () => void;
+}) {
+  const { invitation } = props;
+  const isShown = useChat(({ app }) => app.shownInvitation === invitation.chat);
+  const [newest, today] = [invitation.texts.at(-1), useToday()];
   return (
-    <section
-      className="notice notice-news chat-invitation"
-      aria-label={t.direct.wantsToWrite(name)}
-    >
-      <MessageCircle size={20} aria-hidden />
-      <p role="status">
-        <strong>{t.direct.wantsToWrite(name)}</strong>{' '}
-        {problem ?? t.direct.through(name, sanitizeLine(title))}
-      </p>
-      <div className="chat-invitation-answers">
-        {button('accept')}
-        {button('ignore')}
-        {button('block')}
-      </div>
-    </section>
+    <li>
+      <button
+        type="button"
+        className="group"
+        aria-current={isShown ? 'page' : undefined}
+        onClick={props.onChoose}
+      >
+        <PartnerAvatar chat={invitation} />
+        <span className="group-top">
+          <bdi className="group-name">{sanitizeLine(invitation.name)}</bdi>
+          {newest && <time className="group-time">{formatBrief(newest.sentAt, today)}</time>}
+        </span>
+        <span className="group-bottom">
+          <span className="group-line">{t.direct.pushed.invited}</span>
+          <span className="group-unread group-marked" aria-hidden />
+        </span>
+      </button>
+    </li>
   );
 }

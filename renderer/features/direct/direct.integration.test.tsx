@@ -1,6 +1,6 @@
 /** Tests the window's part in chats of two: the card's button, the invitation, and what such a chat does not offer. */
 import userEvent from '@testing-library/user-event';
-import { act, cleanup, screen } from '@testing-library/react';
+import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -48,32 +48,68 @@ test('the button on a card writes to that member, or says that their app is too 
   expect(asked('writeTo')).toMatchObject([{ who: keyOf(2) }]);
 });
 
-test('an invitation that arrives is asked about', async () => {
+const CHAT = {
+  chat: 'c',
+  group: 'choir',
+  name: ben.name,
+  colour: 9,
+  picture: 'portrait',
+  own: { name: ann.name, colour: 2 },
+  texts: [{ text: 'Can I ride with <b>you</b>?', sentAt: Date.now() }],
+};
+const NO_CHATS = { invitations: [], chats: [], blocked: [] };
+const tickOf = (row: HTMLElement) => row.querySelector('.tick')?.getAttribute('data-tick');
+
+test('an invitation opens as a chat, with the question in place of the composer', async () => {
   const { asked, change } = show({});
   await button(ben.name);
-  const invitations = [{ chat: 'c', name: ben.name, group: groupCard().ref }];
-  act(() => change(appView({ direct: { invitations, blocked: [], firstTexts: [] } })));
+  const direct = { ...NO_CHATS, invitations: [CHAT] };
+  act(() => change(appView({ direct })));
+  await userEvent.click(await button(t.direct.show));
+  expect(asked('selectGroup')).toEqual([{ group: 'c' }]);
+  act(() => change(appView({ direct, selected: null, shownInvitation: 'c' })));
+  await screen.findByRole('heading', { name: ben.name, level: 1 });
+  within(screen.getByRole('article')).getByText('Can I ride with <b>you</b>?');
+  expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
   await userEvent.click(await button(t.direct.ignore));
   expect(asked('answerInvitation')).toEqual([{ chat: 'c', answer: 'ignore' }]);
 });
 
-test('an accepted chat shows the first texts while it waits to open', async () => {
-  const card = groupCard({ name: ben.name, state: 'joining' });
-  const firstTexts = [{ group: card.ref, texts: ['Can I ride with <b>you</b>?'] }];
+test('an accepted chat has faces, ticks and a composer before it opens, and loses no answer meanwhile', async () => {
+  const card = groupCard({
+    ...{ group: 'c', name: ben.name, state: 'joining', isDirect: true },
+    colours: { own: 2, partner: 9 },
+  });
+  const greeting = { kind: 'greeting', sentAt: Date.now(), salt: '' } as const;
+  const early = [
+    { ...greeting, text: 'Yes', isPosted: true },
+    { ...greeting, text: 'At nine', isPosted: false },
+  ];
   const phase = { kind: 'joining', target: '', notice: null, mail: 'posted' } as const;
-  const app = appView({ groups: [card], direct: { invitations: [], blocked: [], firstTexts } });
-  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
-  const list = await screen.findByRole('list', { name: t.direct.firstTexts(ben.name) });
-  expect(list.textContent).toBe('Can I ride with <b>you</b>?');
-  screen.getByRole('heading', { name: t.direct.joining.title });
-  expect(screen.getAllByText(t.joining.waitsFor(ben.name))).toHaveLength(2);
+  const direct = { ...NO_CHATS, chats: [CHAT] };
+  const app = appView({ groups: [{ ...card, early }], direct });
+  const fake = createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) });
+  renderApp(fake);
+  await screen.findByRole('textbox', { name: t.composer.field });
+  expect(screen.getAllByRole('article').map(tickOf)).toEqual([undefined, 'sent', 'sending']);
+  const faces = [...document.querySelectorAll<HTMLElement>('.group .avatar, article .avatar')];
+  expect(
+    faces.map((face) => [face.style.getPropertyValue('--face'), face.querySelector('img')?.src]),
+  ).toEqual([
+    ['var(--face-9)', 'lockstep-app://files/choir/portrait?avatar'],
+    ['var(--face-9)', 'lockstep-app://files/choir/portrait?avatar'],
+    ['var(--face-2)', undefined],
+  ]);
+  act(() => fake.change(appView({ groups: [{ ...card, name: 'Benjamin' }], direct })));
+  await screen.findByRole('heading', { name: 'Benjamin', level: 1 });
+  expect(screen.getAllByRole('article')).toHaveLength(3);
 });
 
-test('a chat that is not accepted yet says so, and invites nobody', async () => {
+test('a chat that is not accepted yet invites nobody', async () => {
   const direct = { founder: ann.key, to: ben.name };
   const groups = [groupCard({ name: ben.name, isDirect: true })];
   show({ direct, members: [ann], peers: [], voters: [1], leader: 1 }, appView({ groups }));
-  await screen.findByText(t.direct.waiting.headline(ben.name));
+  await screen.findByRole('heading', { name: t.direct.empty.title(ben.name), level: 2 });
   expect(screen.queryAllByRole('button', { name: new RegExp(t.header.invite) })).toEqual([]);
 });
 
@@ -95,11 +131,12 @@ test('the other person has one colour in the list and in the chat', async () => 
   ]);
 });
 
-test('a message has no tick before the chat is accepted', async () => {
+test('before the chat is accepted, only a text that has left beside the invitation has a tick', async () => {
   const direct = { founder: ann.key, to: ben.name };
   const chat = status({ direct, members: [ann], peers: [], leader: ann.id });
-  const conversation = conversationOf([textRow(1, { author: ann.key })]);
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: chat, conversation }) }));
-  const line = await screen.findByRole('article');
-  expect(line.querySelector('.tick')?.getAttribute('data-tick')).toBe('sending');
+  const rows = [1, 2].map((seq) => textRow(seq, { author: ann.key }));
+  const app = appView({ groups: [groupCard({ isDirect: true, sentAhead: [rows[0].id] })] });
+  const conversation = conversationOf(rows);
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
+  expect((await screen.findAllByRole('article')).map(tickOf)).toEqual(['sent', 'sending']);
 });

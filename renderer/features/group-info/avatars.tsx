@@ -3,10 +3,11 @@ import type { ComponentProps } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useSharedUrl } from '../../store/files/shared-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
-import { authorName, groupColours, shownColourOf } from '../../store/selectors.ts';
+import { authorName, groupColours, isSelf, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 
@@ -21,11 +22,12 @@ export function MemberAvatar({
 }) {
   const name = useChat(({ status }) => authorName(status, who));
   const colour = useChat((chat) => shownColourOf(chat, who));
-  const address = useChat(({ app, status }) => {
+  const address = useChat((state) => {
+    const { app, status } = state;
     const picture = memberPictureOf(status, who);
-    return picture?.isHere === true
-      ? attachmentUrl(app.selected, picture.message, ['avatar'])
-      : null;
+    if (picture?.isHere === true) return attachmentUrl(app.selected, picture.message, ['avatar']);
+    const chat = shownDirectChat(state);
+    return pictureAddressOf(chat, isSelf(status, who) ? chat?.own : chat);
   });
   return <Avatar name={name} colour={colour} size={size} picture={useSharedUrl(address)} />;
 }
@@ -39,7 +41,10 @@ export function GroupAvatar({
 }) {
   const { name, picture, ref } = group;
   const groups = useChat(({ app }) => app.groups);
-  const url = useSharedUrl(picture === undefined ? null : attachmentUrl(ref, picture, ['avatar']));
+  const inOrigin = useChat(({ app }) => pictureAddressOf(directChatOf(app, ref)));
+  const url = useSharedUrl(
+    picture === undefined ? inOrigin : attachmentUrl(ref, picture, ['avatar']),
+  );
   const colour = groupColours(groups).get(ref) ?? 0;
   return (
     <Avatar

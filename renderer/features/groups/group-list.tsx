@@ -10,6 +10,7 @@ import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { useTooltipWithShortcut } from '../../hooks/use-shortcuts.ts';
+import { directChatOf } from '../../store/direct.ts';
 import { hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
@@ -20,8 +21,7 @@ import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { ChatInvitation } from '../direct/chat-invitation.tsx';
-import { useIsAcceptedChat } from '../direct/first-texts.tsx';
+import { InvitationLine } from '../direct/chat-invitation.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
@@ -42,7 +42,7 @@ const NAME_LENGTH = 14;
 
 /** The left sidebar; renders nothing until there is a group. */
 export function GroupList({ sides }: { readonly sides: Sidebars }) {
-  const selected = useChat(({ app }) => app.selected);
+  const isAdding = useChat(({ app }) => app.selected === null && app.shownInvitation === undefined);
   const { run, selectGroup } = useActions();
   const { over } = sides.groups;
   // As a screen of its own, the list needs a heading.
@@ -71,13 +71,11 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
           Icon={Plus}
           label={adding}
           title={tooltipWithShortcut(adding, 'new-group')}
-          aria-current={selected === null ? 'page' : undefined}
+          aria-current={isAdding ? 'page' : undefined}
           onClick={() => choose(null)}
         />
       </header>
       <ListSearch />
-      {/* As a screen of its own, the list covers the conversation and its notices. */}
-      {isScreen && <ChatInvitation />}
       <ListContent onChoose={choose} />
       <footer className="groups-foot">
         <IconButton
@@ -94,7 +92,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
 
 /** The groups and the archive; during a search, the groups whose name or description matches, and the hits. */
 function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
-  const { groups, selected } = useChat((state) => state.app);
+  const { direct, groups, selected } = useChat((state) => state.app);
   const typed = useChat(({ listSearch }) => listSearch.typed.trim());
   const lineOf = (group: GroupCard): ReactNode => (
     <GroupLine
@@ -109,10 +107,17 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
       ? isArchived !== true
       : nameMatches(name, typed) || nameMatches(description, typed),
   );
+  // An accepted invitation has a card a moment before it ends.
+  const invitations = (direct?.invitations ?? []).filter(
+    ({ chat }) => typed === '' && !groups.some(({ group }) => group === chat),
+  );
   const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
     <div className="groups-scroller">
-      <ul className="groups-list" hidden={listed.length === 0}>
+      <ul className="groups-list" hidden={invitations.length + listed.length === 0}>
+        {invitations.map((one) => (
+          <InvitationLine key={one.chat} invitation={one} onChoose={() => onChoose(one.chat)} />
+        ))}
         {listed.map(lineOf)}
       </ul>
       {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
@@ -259,10 +264,15 @@ function GroupHead({ group }: { readonly group: GroupCard }) {
 
 /** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
 function GroupWords({ group }: { readonly group: GroupCard }) {
-  const { name, newest, ref, state, trouble } = group;
-  const isWaitingChat = useIsAcceptedChat(ref) && state === 'joining';
+  const { early, isDirect, name, ref, state, trouble } = group;
+  const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
+  const own = isDirect ? early?.at(-1) : undefined;
+  const beforeAdmission = own
+    ? { ...own, author: '', isSelf: true }
+    : first && { ...first, author: name, isSelf: false };
+  const newest = group.newest ?? beforeAdmission ?? null;
   if (trouble !== null || newest === null) {
-    const words = isWaitingChat ? t.joining.waitsFor(sanitizeLine(name)) : stateOf(state);
+    const words = isDirect && state === 'joining' ? t.groups.noMessages : stateOf(state);
     return <span className="group-line">{trouble === null ? words : sanitizeLine(trouble)}</span>;
   }
   return (

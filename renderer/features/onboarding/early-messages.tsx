@@ -1,74 +1,83 @@
 /** Messages that a joining user writes before admission. They are sent as greetings in a join request, or queued. */
-import { Check, Clock, Trash2 } from 'lucide-react';
-import { useEffect, useId, useRef, useState } from 'react';
+import { Fragment, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { type JoiningPhase, needsInvitation } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
+import { preferredColourOf } from '../../store/colours.ts';
+import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { TextWithSpoilers } from '../../text/spoiler.tsx';
-import { IconButton } from '../../ui/icon-button.tsx';
+import { dayOf, formatDay } from '../../text/dates.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
 import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
+import { useToday } from '../conversation/conversation-hooks.ts';
+import { DayDivider } from '../conversation/conversation-row.tsx';
+import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
 
 export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[] | undefined {
   return selectedGroup(app)?.early;
 }
 
-/** `isStalled`: no request by mail is under way. */
-export function EarlyMessages({ isStalled }: { readonly isStalled: boolean }) {
+/** The user's early messages; in a direct chat, below the first texts of the other person. */
+export function EarlyMessages() {
   const { deleteEarly } = useActions();
-  const messages = useChat(selectEarlyMessages);
-  const list = useRef<HTMLUListElement>(null);
-  const count = messages?.length;
+  const chat = useChat(shownDirectChat);
+  const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
+  // No request by mail is under way.
+  const isStalled = useChat(
+    ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
+  );
+  const [own, theirs] = [useEarlyMessages(), chat?.texts ?? []];
+  const today = useToday();
+  const list = useRef<HTMLDivElement>(null);
+  const count = own.length + theirs.length;
   useEffect(() => {
     list.current?.scrollIntoView({ block: 'end' });
   }, [count]);
-  if (messages === undefined) return null;
+  if (count === 0) return null;
+  const self = chat?.own ?? { name, colour: preferredColourOf(name) };
+  const rows: readonly EarlyRowProps[] = [
+    ...theirs.map((text) => ({ ...text, face: chat ?? self, tick: null })),
+    ...own.map((message, index): EarlyRowProps =>
+      message.kind === 'greeting'
+        ? { ...message, face: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
+        : { ...message, face: self, tick: 'sending', onDelete: () => void deleteEarly({ index }) },
+    ),
+  ];
   return (
-    <ul ref={list} className="early" aria-label={t.joining.early.title}>
-      {messages.map((message, index) => (
-        <li key={`${index} ${message.text}`} data-kind={message.kind}>
-          <p className="text" dir="auto">
-            <TextWithSpoilers text={message.text} />
-          </p>
-          <EarlyState message={message} isStalled={isStalled} />
-          {message.kind === 'queued' && (
-            <IconButton
-              Icon={Trash2}
-              size={16}
-              label={t.joining.early.delete}
-              onClick={() => void deleteEarly({ index })}
+    <div ref={list} className="list-sizer">
+      {rows.map((row, index) => {
+        const above = rows[index - 1];
+        const { sentAt = above?.sentAt ?? today } = row;
+        const beginsDay = above === undefined || dayOf(sentAt) > dayOf(above.sentAt ?? sentAt);
+        return (
+          <Fragment key={`${index} ${row.text}`}>
+            {beginsDay && <DayDivider day={formatDay(sentAt, today)} />}
+            <EarlyRow
+              {...row}
+              first={beginsDay || above.face !== row.face}
+              isLast={index === count - 1}
             />
-          )}
-        </li>
-      ))}
-    </ul>
+          </Fragment>
+        );
+      })}
+    </div>
   );
 }
 
-function EarlyState(props: { readonly message: EarlyMessage; readonly isStalled: boolean }) {
-  const { isStalled, message } = props;
-  const isPage = useCapabilities().host === 'browser';
-  const { sending, sent, waits } = t.joining.early;
-  const isSent = !isStalled && message.kind === 'greeting' && message.isPosted;
-  const queued = isPage ? t.mailbox.joining.inBrowser.waits : waits;
-  const greeting = isStalled ? waits : sending;
-  const unsent = message.kind === 'queued' ? queued : greeting;
-  return (
-    <p className="early-state">
-      {isSent ? <Check size={12} aria-hidden /> : <Clock size={12} aria-hidden />}
-      {isSent ? sent : unsent}
-    </p>
-  );
+/** The greetings leave the card at the admission, a moment before the conversation shows them. */
+function useEarlyMessages(): readonly EarlyMessage[] {
+  const messages = useChat(selectEarlyMessages);
+  const [last, setLast] = useState(messages);
+  if (messages !== undefined && messages !== last) setLast(messages);
+  return messages ?? last?.filter(({ kind }) => kind === 'greeting') ?? [];
 }
 
 /** A text-only composer: files and lists need an open group. */
@@ -86,6 +95,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   useTypeToFocus(field);
   useContentHeight(field, text);
   const isTouch = useIsTouch();
+  const placeholder = isTouch ? t.composer.field : placeholderIn(group);
   useEffect(() => {
     // The keyboard would cover what the screen says about joining.
     if (isTouch) return;
@@ -123,7 +133,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
           dir="auto"
           aria-label={t.composer.field}
           aria-describedby={line}
-          placeholder={wantsInvitation ? t.joining.tooFar.paste : placeholderIn(group)}
+          placeholder={wantsInvitation ? t.joining.tooFar.paste : placeholder}
           value={text}
           onChange={({ target }) => type(target.value)}
           onKeyDown={(event) => {
@@ -147,6 +157,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
 
 function SayHello({ isByMail }: { readonly isByMail: boolean }) {
   const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
-  if (hasWritten) return null;
+  const isChat = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
+  if (hasWritten || isChat) return null;
   return isByMail ? t.mailbox.joining.sayHello : t.joining.early.invite;
 }

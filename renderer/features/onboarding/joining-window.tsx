@@ -28,7 +28,6 @@ import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { FirstTexts, useIsAcceptedChat } from '../direct/first-texts.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
@@ -46,7 +45,6 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
   const hostNote = use(HostHint);
-  const isChat = useIsAcceptedChat(group?.ref) && phase.mail === 'posted';
   return (
     <div className="window">
       <div className="window-centre">
@@ -57,9 +55,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
-            <p className="header-words joining-state">
-              {isChat ? t.joining.waitsFor(title) : stateOf(phase)}
-            </p>
+            <p className="header-words joining-state">{stateOf(phase)}</p>
           </div>
           {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
         </header>
@@ -68,8 +64,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             <div className="joining-column">
               <Explanation phase={phase} />
               {phase.teaser && phase.mail !== 'refused' && <GroupTeaser teaser={phase.teaser} />}
-              <FirstTexts />
-              <EarlyMessages isStalled={phase.mail === undefined || phase.mail === 'refused'} />
+              <EarlyMessages />
             </div>
           </div>
           {phase.mail === 'posted' && hostNote}
@@ -197,12 +192,11 @@ function Head(props: {
 /** The request waits on a relay, so neither side has to stay online. */
 function InMailbox({ phase }: { readonly phase: JoiningPhase }) {
   const { comeBack, mayClose, title, words } = t.mailbox.joining;
-  const isChat = useIsAcceptedChat(useChat(({ app }) => selectedGroup(app)?.ref));
   const by = inviterIn(phase);
   return (
     <>
-      <Head sign={<Mailbox size={24} />} isGood title={isChat ? t.direct.joining.title : title}>
-        {isChat ? t.direct.joining.words(by) : words(by, phase.invited?.people !== undefined)}
+      <Head sign={<Mailbox size={24} />} isGood title={title}>
+        {words(by, phase.invited?.people !== undefined)}
       </Head>
       <ul className="joining-next">
         <Next Icon={Laptop} title={mayClose}>

@@ -49,7 +49,7 @@ export function useSidebars(): Sidebars {
   useBackGesture(isDetailing, () => setOver((now) => (now === 'details' ? null : now)));
 
   // A notification or an invite link selects a screen without a tap on the list.
-  const selected = useChat((state) => state.app.selected);
+  const selected = useChat(({ app }) => app.selected ?? app.shownInvitation);
   const invite = useChat((state) => state.app.start.invite);
   useEffect(() => {
     if (isTouch) setOver(null);

@@ -5,7 +5,7 @@ import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { isOnServer } from '../../../shared/mailbox/status.ts';
 import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
-import { canSendToGroup, isSelf } from '../selectors.ts';
+import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import type { MessageRow } from './rows.ts';
 
@@ -21,7 +21,7 @@ export type Delivery =
   /** No file server has taken its file. The upload is retried. */
   | { readonly kind: 'refused' };
 
-type Facts = Pick<ChatState, 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'>;
+type Facts = Pick<ChatState, 'app' | 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'>;
 
 const SENDING: Delivery = { kind: 'sending' };
 const SENT: Delivery = { kind: 'sent' };
@@ -50,7 +50,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (isPassedOn(facts, status, row)) return DELIVERED;
-  if (leftFor.some(isOther)) return SENT;
+  if (leftFor.some(isOther) || selectedGroup(facts.app)?.sentAhead?.includes(row.id)) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isLacked = row.seq === null || lacking.some(isOther);

@@ -18,10 +18,10 @@ export const direct = {
       'keeps-nothing': 'Auf dieser vorübergehenden Seite kannst du keinen Chat zu zweit beginnen.',
       'needs-mailbox': 'Für einen Chat zu zweit muss ein Admin den Briefkasten einschalten.',
     },
-    firstTexts: (name: string) => `Die ersten Nachrichten von ${name}`,
     wantsToWrite: (name: string) => `${name} möchte dir schreiben.`,
     through: (name: string, group: string) =>
       `Ihr seid beide in ${group}. ${name} erfährt nicht, ob du ignorierst oder blockierst.`,
+    show: 'Ansehen',
     accept: 'Annehmen',
     ignore: 'Ignorieren',
     block: 'Blockieren',
@@ -29,17 +29,6 @@ export const direct = {
     empty: {
       title: (name: string) => `Du und ${name}`,
       words: 'Nur ihr beide könnt diesen Chat lesen.',
-    },
-    waiting: {
-      label: 'Noch nicht angenommen',
-      headline: (name: string) => `${name} hat noch nicht angenommen.`,
-      detail: (name: string) =>
-        `Du kannst schon schreiben. ${name} bekommt alles nach dem Annehmen.`,
-    },
-    joining: {
-      title: 'Du hast angenommen',
-      words: (name: string) =>
-        `Der Chat öffnet sich, sobald ${name} Lockstep wieder öffnet. Du kannst schon antworten: ${name} bekommt es dann.`,
     },
     pushed: { invited: 'Möchte dir schreiben', accepted: 'Hat deinen Chat angenommen' },
     left: {

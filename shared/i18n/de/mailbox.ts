@@ -135,7 +135,6 @@ export const mailbox = {
         title: 'Du kannst schon schreiben',
         next: (by: string, hasOthers: boolean) =>
           `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
-        waits: 'geht raus, wenn du drin bist und die Seite offen ist',
         tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
         toSend: (group: string) =>
           `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,

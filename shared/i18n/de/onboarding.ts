@@ -240,11 +240,7 @@ export const onboarding = {
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
     early: {
-      title: 'Deine ersten Nachrichten',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
-      waits: 'geht raus, sobald du dabei bist',
-      sending: 'Wird gesendet',
-      sent: 'Gesendet',
       delete: 'Diese Nachricht löschen',
     },
     isIn: 'Du bist dabei! Die Unterhaltung ist da.',

@@ -19,10 +19,10 @@ export const direct = {
       'keeps-nothing': 'You can’t start a chat of two on this temporary page.',
       'needs-mailbox': 'For a chat of two, an admin has to switch the mailbox on.',
     },
-    firstTexts: (name: string) => `First messages from ${name}`,
     wantsToWrite: (name: string) => `${name} would like to write to you.`,
     through: (name: string, group: string) =>
       `You are both in ${group}. ${name} is not told if you ignore or block.`,
+    show: 'Show',
     accept: 'Accept',
     ignore: 'Ignore',
     block: 'Block',
@@ -31,18 +31,7 @@ export const direct = {
       title: (name: string) => `You and ${name}`,
       words: 'Only the two of you can read this chat.',
     },
-    waiting: {
-      label: 'Not accepted yet',
-      headline: (name: string) => `${name} has not accepted yet.`,
-      detail: (name: string) => `You can write now. ${name} gets everything after accepting.`,
-    },
-    /** After accepting, until the other person's device has admitted the user. */
-    joining: {
-      title: 'You have accepted',
-      words: (name: string) =>
-        `The chat opens as soon as ${name} opens Lockstep again. You can answer now: ${name} gets it then.`,
-    },
-    /** In a push, below the other person's name. At most 64 characters. */
+    /** In a push or the group list, below the other person's name. At most 64 characters. */
     pushed: { invited: 'Would like to write to you', accepted: 'Has accepted your chat' },
     left: {
       label: 'Has left this chat',

@@ -135,8 +135,6 @@ export const mailbox = {
         title: 'You can write now',
         next: (by: string, hasOthers: boolean) =>
           `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you close this page.`,
-        /** For a text that is too long for the join request. A closed page sends nothing, even after the admission. */
-        waits: 'goes out when you’re in and this page is open',
         tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
         toSend: (group: string) =>
           `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,

@@ -232,11 +232,7 @@ export const onboarding = {
     cancelAndDelete: 'Cancel and delete',
     /** Messages written before admission. */
     early: {
-      title: 'Your first messages',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
-      waits: 'goes out when you are in',
-      sending: 'Sending',
-      sent: 'Sent',
       delete: 'Delete this message',
     },
     /** A system notification, shown below the group's name. */

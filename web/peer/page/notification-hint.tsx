@@ -3,6 +3,7 @@ import { Bell } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
+import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { ringReachOf } from '../../../shared/push/reach.ts';
 import { pageTexts } from '../i18n/texts.ts';
@@ -42,6 +43,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const reach = useChat(({ status }) => ringReachOf(isJoining ? null : status, FORWARDER !== null));
+  const isChat = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || state === 'impossible' || state === dismissed) return null;
@@ -49,7 +51,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
-  const words = { ...usual, ...(isJoining && joining) };
+  const words = { ...usual, ...(isJoining && !isChat && joining) };
   const text = {
     unasked: words.offer,
     on: words.on,

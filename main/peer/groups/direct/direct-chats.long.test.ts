@@ -74,10 +74,16 @@ test('a chat begins while the addressee is away, and is found again from another
   await until(() => expect(invitersAt(ben)).toEqual(['Ada']));
   expect(invitersAt(cleo)).toEqual([]);
   expect([...ben.ringing.values()].map(({ body }) => body)).toContain(t.direct.wantsToWrite('Ada'));
-  expect(ben.direct.view()?.firstTexts).toEqual([]);
+  const first = { name: 'Ada', colour: 1, texts: [{ text: 'first', sentAt: expect.any(Number) }] };
+  await until(() => expect(ben.direct.view()?.invitations).toMatchObject([first]));
   valueOf(await answer(ben, 'accept'));
-  const firstTexts = [{ group: ben.session.selected, texts: ['first'] }];
-  await until(() => expect(ben.direct.view()?.firstTexts).toEqual(firstTexts));
+  expect(ben.direct.view()).toMatchObject({ invitations: [], chats: [first] });
+  await ben.quit();
+  await ben.start();
+  expect(ben.session.view().groups.find(({ name }) => name === 'Ada')).toMatchObject({
+    isDirect: true,
+    colours: { own: 2, partner: 1 },
+  });
   await ada.start();
   await untilChatting(ada, ben, ['first']);
   // Both copies go: the note in the choir, and Ben's.
@@ -119,7 +125,48 @@ test('a first text that is deleted before the addressee accepts is not shown', a
   await until(async () => expect(await notesIn(ben, 'Choir')).toBe(2));
   await ada.quit();
   valueOf(await answer(ben, 'accept'));
-  await until(() => expect(ben.direct.view()?.firstTexts).toMatchObject([{ texts: ['meant'] }]));
+  await until(() =>
+    expect(ben.direct.view()?.chats).toMatchObject([{ texts: [{ text: 'meant' }] }]),
+  );
+});
+
+test('a first text counts as sent once its note is in the mailbox, and an ignored invitation leaves the screen', async () => {
+  const relays = await Promise.all([startTestRelay(), startTestRelay()]);
+  for (const relay of relays) onTestFinished(() => relay.close());
+  const urls = relays.map(({ url }) => url);
+  const open = (name: string) =>
+    TestApp.open(name, {
+      mailbox: new RelaySupply({ allowed: urls, candidates: [], log: SILENT }),
+    });
+  const [ada, ben] = await Promise.all([open('Ada'), open('Ben')]);
+  await meet('Choir', ada, ben);
+  valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  await until(() => {
+    for (const app of [ada, ben])
+      expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
+  });
+  await ben.quit();
+  await until(() => expect(ada.status('Choir').peers.some((one) => one.connected)).toBe(false));
+  for (const relay of relays) relay.disappear();
+  valueOf(await writeTo(ada, 'Choir', 'Ben'));
+  await ada.say('Ben', 'first');
+  await ada.say('Ben', 'too long for the note'.repeat(30));
+  const stored = () => readFileSync(join(ada.store.folder, 'direct.json'), 'utf8');
+  await until(() => expect(stored()).toContain('"unsent"'));
+  expect(ada.card('Ben').sentAhead).toBeUndefined();
+  for (const relay of relays) relay.reappear();
+  await until(() => expect(ada.card('Ben').sentAhead).toHaveLength(1));
+  await ada.kill();
+
+  await ben.start();
+  await until(() =>
+    expect(ben.direct.view()?.invitations[0]?.texts).toMatchObject([{ text: 'first' }]),
+  );
+  const { chat, group } = ben.direct.view().invitations[0];
+  ben.session.selectGroup({ group: chat });
+  expect(ben.session.view()).toMatchObject({ selected: null, shownInvitation: chat });
+  valueOf(await answer(ben, 'ignore'));
+  expect([ben.session.selected, ben.session.view().shownInvitation]).toEqual([group, undefined]);
 });
 
 async function notesIn(app: TestApp, group: string): Promise<number> {

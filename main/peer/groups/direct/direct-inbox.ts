@@ -122,7 +122,7 @@ function takeUpdate(
 ): void {
   const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
   if (sent === undefined) return;
-  if (note.kind === 'first-texts') sent.texts = note.texts;
+  if (note.kind === 'first-texts') Object.assign(sent, { texts: note.texts, times: note.times });
   else Object.assign(sent, { state: 'closed', isWithdrawn: true });
 }
 

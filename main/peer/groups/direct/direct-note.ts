@@ -20,6 +20,9 @@ export const block = v.object({
   at: v.pipe(v.number(), v.finite()),
 });
 
+/** Milliseconds since 1970, within the range of a `Date`. */
+const time = v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15));
+
 export const directNote = v.variant('kind', [
   v.object({
     kind: v.literal('invitation'),
@@ -36,6 +39,8 @@ export const directNote = v.variant('kind', [
       v.array(v.pipe(v.string(), v.maxLength(FIRST_TEXT_LENGTH_MAX))),
       v.maxLength(FIRST_TEXTS_MAX),
     ),
+    /** When each text was written. Earlier releases leave it out. */
+    times: v.optional(v.pipe(v.array(time), v.maxLength(FIRST_TEXTS_MAX))),
   }),
   /** The sender has deleted the chat. Earlier releases send and heed it only while nobody else has joined. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),

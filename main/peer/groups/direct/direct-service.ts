@@ -10,7 +10,7 @@ import type { Capabilities } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Args } from '../../../../shared/ipc/requests.ts';
 import type { PeerError, PersonKey } from '../../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import { selfOf } from '../../../../shared/persons.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { base64UrlOf } from '../../bytes.ts';
@@ -30,7 +30,6 @@ import {
   type ChatFinderDeps,
   type Contact,
   isOrphan,
-  isUnopened,
   type Received,
   stateOf,
 } from './chat-finder.ts';
@@ -39,7 +38,8 @@ import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
-import { deleteFirstTexts, forgetFirstTexts, sendFirstTexts } from './first-texts.ts';
+import { directViewOf } from './direct-view.ts';
+import { deleteFirstTexts, forgetFirstTexts, hasLeft, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 
@@ -76,7 +76,7 @@ export class DirectService {
   readonly #store: DirectStore;
   readonly #inbox: DirectInbox;
   readonly #pushes: DirectPushes;
-  #view: DirectView = { invitations: [], blocked: [], firstTexts: [] };
+  #view: DirectView = { invitations: [], chats: [], blocked: [] };
   /** The chats whose invitations the user has been notified of, or has had since before this start. */
   readonly #announced: Set<string>;
   /** When each person of each group last caused a notification. A mute does not hold back invitations. */
@@ -161,6 +161,13 @@ export class DirectService {
     if (id !== undefined && id in this.#store.data.offers) this.repair();
   }
 
+  /** The deliveries or the connections of a group have changed, so a note with first texts may have left. */
+  onProgress(ref: GroupRef): void {
+    const id = this.#deps.settings.group(ref)?.group;
+    const offers = Object.values(this.#store.data.offers);
+    if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.repair();
+  }
+
   /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
   async announceLeaving(group: GroupSession): Promise<void> {
     const chat = runningOf(group);
@@ -184,6 +191,8 @@ export class DirectService {
   }
 
   #show(chat: Result<GroupRef, PeerError>): Outcome {
+    // The chat's first screen needs its people's names and colours.
+    this.#updateView();
     if (chat.ok) this.#deps.window().select(chat.value);
     return chat.ok ? ok(null) : chat;
   }
@@ -214,7 +223,6 @@ export class DirectService {
     this.#isMerging = false;
     for (const chat of finder.chats) {
       const state = stateOf(chat);
-      this.#adoptColours(chat, finder);
       if (state === 'offered') await this.#pursue(chat, finder);
       else await this.#endOffer(chat.id, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
@@ -226,17 +234,6 @@ export class DirectService {
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
-  }
-
-  /** The two people keep the colours that they have in the group where the chat began. */
-  #adoptColours(chat: Running, finder: ChatFinder): void {
-    const contact = finder.originOf(chat);
-    if (contact === null) return;
-    const { status } = contact.via;
-    const [own, partner] = [selfOf(status), contact.person].map(
-      (who) => devicesOf(who, status.members)[0]?.colour,
-    );
-    if (own !== undefined && partner !== undefined) chat.group.setColours({ own, partner });
   }
 
   /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
@@ -296,6 +293,10 @@ export class DirectService {
       }
     }
     await sendFirstTexts(chat, via, offer);
+    if (offer.unsent === undefined || !hasLeft(via, offer)) return;
+    this.#deps.settings.updateGroupNow(chat.group.ref, { sentAhead: offer.unsent });
+    this.#deps.manager.changed();
+    delete offer.unsent;
   }
 
   /** An offer with a note stays until the group that has the note is open. */
@@ -381,24 +382,13 @@ export class DirectService {
   }
 
   #updateView(): void {
-    const { manager } = this.#deps;
     const finder = this.#finder();
-    const unanswered = finder.unanswered();
-    const invitations = unanswered.map(({ invitation, person, via }) => ({
-      chat: invitation.chat,
-      name: nameOf(person, via.status),
-      group: via.group.ref,
-    }));
-    for (const received of unanswered) this.#announce(received);
-    const blocked = finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person }));
-    const firstTexts = finder.received.flatMap(({ invitation: { chat, isAccepted, texts } }) => {
-      const group = isAccepted === true ? finder.listed(chat) : null;
-      const isShown = group !== null && (texts !== undefined || isUnopened(group));
-      return isShown ? [{ group: group.ref, texts: texts ?? [] }] : [];
-    });
-    if (isDeepEqual({ invitations, blocked, firstTexts }, this.#view)) return;
-    this.#view = { invitations, blocked, firstTexts };
-    manager.changed();
+    const [before, view] = [this.#view, directViewOf(finder)];
+    this.#view = view;
+    for (const received of finder.unanswered()) this.#announce(received);
+    for (const { chat, colour, own } of view.chats)
+      finder.listed(chat)?.setColours({ own: own.colour, partner: colour });
+    if (!isDeepEqual(view, before)) this.#deps.manager.changed();
   }
 }
 

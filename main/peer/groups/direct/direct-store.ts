@@ -22,6 +22,7 @@ const invitation = v.object({
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),
+  times: v.optional(v.array(v.number())),
 });
 
 const inbox = v.object({
@@ -46,6 +47,8 @@ const offer = v.object({
   rivals: v.array(chatId),
   /** The note with the first texts, and the hash of its content and recipients. */
   firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
+  /** The messages that the note stands in for, until it has left this device. */
+  unsent: v.optional(v.array(v.string())),
 });
 
 const schema = v.object({

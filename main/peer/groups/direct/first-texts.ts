@@ -3,6 +3,7 @@
  * note in the shared group, and can be read while the founder is away. The note is deleted once it is outdated.
  */
 import { currentDevicesOf } from '../../../../shared/direct.ts';
+import { personOf, selfOf } from '../../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes, hexOf } from '../../bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
@@ -18,20 +19,36 @@ import { ownTextsIn } from './move-messages.ts';
 export async function sendFirstTexts(chat: Running, via: Running, offer: ChatOffer): Promise<void> {
   const { commands } = chat.group;
   if (commands === null) return;
-  const texts = (await ownTextsIn(chat, commands))
+  const first = (await ownTextsIn(chat, commands))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
-    .slice(0, FIRST_TEXTS_MAX)
-    .map(({ text }) => text);
+    .slice(0, FIRST_TEXTS_MAX);
+  const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
   const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
   const to = offer.told.filter((key) => current.includes(key));
-  const note: DirectNote = { kind: 'first-texts', chat: chat.id, texts };
+  const note: DirectNote = { kind: 'first-texts', chat: chat.id, texts, times };
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
     offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;
   if (!isDue || to.length === 0) return;
   await deleteFirstTexts(via, offer);
   const written = await writeNote(via.peer, 'direct', note, to);
-  if (written !== null) offer.firstTexts = { note: written, digest };
+  if (written === null) return;
+  offer.firstTexts = { note: written, digest };
+  // Of a file or a list, the note has only the words.
+  offer.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
+}
+
+/** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
+export function hasLeft({ peer }: Running, { firstTexts }: ChatOffer): boolean {
+  const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
+  if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
+  const status = peer.status();
+  return (
+    status.pending === 0 &&
+    status.peers.some(
+      ({ connected, key }) => connected && personOf(key, status.members) !== selfOf(status),
+    )
+  );
 }
 
 /** Drops the received copies that will not be shown, since the sender's deletions cannot reach them. */
@@ -41,7 +58,9 @@ export function forgetFirstTexts(finder: ChatFinder): void {
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
     const phase =
       invitation.isWithdrawn === true ? null : finder.listed(invitation.chat)?.phase.kind;
-    if (phase !== 'opening' && phase !== 'joining') delete invitation.texts;
+    if (phase === 'opening' || phase === 'joining') continue;
+    delete invitation.texts;
+    delete invitation.times;
   }
 }
 

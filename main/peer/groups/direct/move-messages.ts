@@ -8,7 +8,10 @@ import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;
 
-type Text = Extract<MessageRowContent, { kind: 'text' }> & { readonly id: MessageId };
+type Text = Extract<MessageRowContent, { kind: 'text' }> & {
+  readonly id: MessageId;
+  readonly sentAt: number;
+};
 
 /** Resolves with true once none is left. A crash repeats at most one message. */
 export async function moveMessages(
@@ -45,8 +48,8 @@ export async function ownTextsIn(
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
-  for (const { id, payload } of pending) {
-    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id });
+  for (const { id, payload, sentAt } of pending) {
+    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, sentAt });
   }
   const own: Text[] = [];
   for (const text of texts.values()) {

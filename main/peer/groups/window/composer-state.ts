@@ -135,9 +135,10 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   /** The draft state and the early messages that a group's card shows. */
   cardFieldsOf(
     group: GroupSession,
-  ): Pick<GroupCard, 'draftTopics' | 'early' | 'hasDraft' | 'shownTopic'> {
+  ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
     const early = group.phase.kind === 'open' ? [] : this.#options.store.early(earlyKeyOf(group));
-    return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early }) };
+    const earlyAuthor = group.opener.attempt?.opening.identity.name ?? '';
+    return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early, earlyAuthor }) };
   }
 
   discardEarly(group: GroupSession): void {

@@ -6,6 +6,7 @@ import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../../shared/ipc/
 import type {
   AppView,
   AvailableUpdate,
+  DirectChatView,
   GroupEvent,
   GroupRef,
   GroupSnapshot,
@@ -72,6 +73,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** Errors that came while their group was not on screen. */
   readonly #unseenErrors = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
+  /** The invitation to a direct chat that is shown in place of a group. */
+  #invitation: DirectChatView | null = null;
   #decided: Promise<void> = Promise.resolve();
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
@@ -124,6 +127,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
         .list()
         .map((group) => ({ ...group.card(), ...this.composer.cardFieldsOf(group) })),
       selected: this.#selected,
+      ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: store.settings(),
       region: this.#options.region,
       capabilities: this.#options.capabilities ?? DESKTOP_CAPABILITIES,
@@ -169,6 +173,12 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
   selectGroup({ group: named }: Args<'selectGroup'>): null {
+    const { direct } = this.#options.user.view();
+    const invitation = direct?.invitations.find(({ chat }) => chat === named);
+    if (invitation !== undefined) {
+      this.select(null, invitation);
+      return null;
+    }
     const group = this.#options.store.groups().find((one) => one.group === named)?.ref ?? named;
     if (group !== null) this.#options.manager.get(group)?.marks.onOpened();
     this.select(group);
@@ -191,7 +201,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   /** Selects a group, or the start screen for null. The other groups stay open. */
-  select(ref: GroupRef | null): void {
+  select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
     const { store, manager } = this.#options;
     const group = ref === null ? null : manager.get(ref);
     if ((ref !== null && group === null) || manager.hasEnded) return;
@@ -200,6 +210,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       return;
     }
     this.#selected = ref;
+    this.#invitation = invitation;
     this.#watch();
     if (ref === null) {
       void this.startScreen.propose();
@@ -261,6 +272,16 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** Schedules a card update. */
   onGroupsChanged(): void {
     this.#cardsDue.within(CARDS_MS);
+    this.#leaveEndedInvitation();
+  }
+
+  /** An invitation that is ignored or withdrawn gives way to the group that has carried it. */
+  #leaveEndedInvitation(): void {
+    const shown = this.#invitation;
+    if (shown === null) return;
+    const { chats = [], invitations = [] } = this.#options.user.view().direct ?? {};
+    if (![...invitations, ...chats].some(({ chat }) => chat === shown.chat))
+      this.select(this.#options.manager.get(shown.group)?.ref ?? null);
   }
 
   onRefused(group: GroupSession): void {

@@ -1,0 +1,112 @@
+/** A chat of two that has not admitted the user yet. It looks like the open one, which replaces it in place. */
+import { Ellipsis, EllipsisVertical } from 'lucide-react';
+import { use, useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { DirectChatView } from '../../../shared/ipc/contract.ts';
+import type { Args } from '../../../shared/ipc/requests.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { shownDirectChat } from '../../store/direct.ts';
+import { selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { MenuButton } from '../../ui/menu-button.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { GroupAvatar } from '../group-info/avatars.tsx';
+import { GroupMenuItems } from '../groups/group-menu.tsx';
+import { GroupsButton } from '../groups/groups-button.tsx';
+import { EarlyComposer, EarlyMessages } from '../onboarding/early-messages.tsx';
+import { HostHint } from '../shell/chat-window.tsx';
+import type { Sidebars } from '../shell/use-sidebars.ts';
+import { PartnerAvatar } from './chat-invitation.tsx';
+import './direct.css';
+
+export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
+  const chat = useChat(shownDirectChat);
+  const card = useChat(({ app }) => selectedGroup(app));
+  const phase = useChat((state) => state.phase);
+  const hostNote = use(HostHint);
+  const isTouch = useIsTouch();
+  const More = isTouch ? EllipsisVertical : Ellipsis;
+  const name = sanitizeLine(card?.name ?? chat?.name ?? '');
+  const isEmpty = (chat?.texts.length ?? 0) === 0 && card?.early === undefined;
+  return (
+    <div className="window">
+      <div className="window-centre">
+        <header className="header">
+          <GroupsButton side={sides.groups} />
+          <div className="header-group">
+            {isTouch &&
+              (card ? (
+                <GroupAvatar group={card} size="large" />
+              ) : (
+                chat && <PartnerAvatar chat={chat} />
+              ))}
+            <h1 className="header-title">
+              <bdi>{name}</bdi>
+            </h1>
+            <p className="header-words joining-state">{t.direct.label}</p>
+          </div>
+          {card && (
+            <MenuButton label={t.words.more} icon={<More size={18} aria-hidden />}>
+              <GroupMenuItems group={card} />
+            </MenuButton>
+          )}
+        </header>
+        <main className="window-main" aria-label={t.conversation.chat}>
+          <div className="conversation">
+            {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- A keyboard must be able to scroll it. */}
+            <div className="list" role="log" aria-label={t.conversation.title} tabIndex={0}>
+              {isEmpty && (
+                <div className="list-empty">
+                  <h2>{t.direct.empty.title(name)}</h2>
+                  <p>{t.direct.empty.words}</p>
+                </div>
+              )}
+              <EarlyMessages />
+            </div>
+          </div>
+          {card === undefined && chat && <Question {...chat} />}
+          {phase.kind === 'joining' && (
+            <>
+              {phase.mail === 'posted' && hostNote}
+              <EarlyComposer phase={phase} />
+            </>
+          )}
+        </main>
+      </div>
+    </div>
+  );
+}
+
+/** Stands in place of the composer until the user has answered the invitation. */
+function Question({ chat, group, name: sent }: DirectChatView) {
+  const { answerInvitation } = useActions();
+  const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
+  const [problem, setProblem] = useState<string | null>(null);
+  const name = sanitizeLine(sent);
+  const button = (answer: Args<'answerInvitation'>['answer']) => (
+    <button
+      type="button"
+      className={answer === 'accept' ? 'button button-primary' : 'button'}
+      onClick={() =>
+        void answerInvitation({ chat, answer }).then((answered) =>
+          setProblem(answered.ok ? null : answered.error.message),
+        )
+      }
+    >
+      {t.direct[answer]}
+    </button>
+  );
+  return (
+    <section className="chat-question" aria-label={t.direct.wantsToWrite(name)}>
+      <p role="status">
+        <strong>{t.direct.wantsToWrite(name)}</strong>{' '}
+        {problem ?? t.direct.through(name, sanitizeLine(title))}
+      </p>
+      <div className="chat-question-answers">
+        {button('block')}
+        {button('ignore')}
+        {button('accept')}
+      </div>
+    </section>
+  );
+}

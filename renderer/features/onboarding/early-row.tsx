@@ -1,0 +1,80 @@
+/** A text that is in no log here yet, in the parts and styles of the message that it will become. */
+import { Trash2 } from 'lucide-react';
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { ChatFace } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
+import { useSharedUrl } from '../../store/files/shared-url.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { formatTime } from '../../text/dates.ts';
+import { MessageText } from '../../text/message-text.tsx';
+import { Avatar } from '../../ui/avatar.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { RowNumber } from '../conversation/row-number.tsx';
+import { Bubble } from '../touch/message-touch.tsx';
+
+export interface EarlyRowProps {
+  readonly face: ChatFace;
+  readonly text: string;
+  /** Absent for a queued text, which gets its time when it is sent. */
+  readonly sentAt?: number;
+  /** Null for the other person's text. */
+  readonly tick: 'sending' | 'sent' | null;
+  readonly onDelete?: () => void;
+}
+
+export function EarlyRow(
+  props: EarlyRowProps & { readonly first: boolean; readonly isLast: boolean },
+) {
+  const { face, first, onDelete, sentAt, text, tick } = props;
+  const [unfolded, setUnfolded] = useState(false);
+  const picture = useSharedUrl(useChat((state) => pictureAddressOf(shownDirectChat(state), face)));
+  const isTouch = useIsTouch();
+  const [name, isOwn] = [sanitizeLine(face.name), tick !== null];
+  const time = sentAt === undefined ? '' : formatTime(sentAt);
+  const state = tick === null ? '' : t.delivery[tick];
+  const number = <RowNumber text={isTouch ? time : ''} title={state} tick={tick} />;
+  const head = first && (
+    <header className="row-head">
+      <bdi className="row-author">{name}</bdi>
+      {!isTouch && <span className="row-time">{time}</span>}
+    </header>
+  );
+  const body = (
+    <div className="row-body">
+      <div className="early-text">
+        <MessageText text={text} unfolded={unfolded} onToggle={() => setUnfolded(!unfolded)} />
+        {onDelete && (
+          <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
+        )}
+      </div>
+      {isOwn && props.isLast && <p className="row-delivery">{state}</p>}
+    </div>
+  );
+  return (
+    <article
+      className="row row-message"
+      aria-label={[name, time, state].filter((part) => part !== '').join(', ')}
+      data-own={isOwn}
+      data-first={first}
+    >
+      {first && !(isTouch && isOwn) && (
+        <Avatar name={name} colour={face.colour} size="large" picture={picture} />
+      )}
+      {isTouch ? (
+        <Bubble colour={face.colour} head={head}>
+          {body}
+          {number}
+        </Bubble>
+      ) : (
+        <>
+          {head}
+          {body}
+          {number}
+        </>
+      )}
+    </article>
+  );
+}

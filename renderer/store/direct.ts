@@ -1,0 +1,40 @@
+/** Selectors for what the window knows of direct chats beside their logs. Pure. */
+import type { AppView, ChatFace, DirectChatView, GroupRef } from '../../shared/ipc/contract.ts';
+import type { ChatState } from './chat-state.ts';
+import { attachmentUrl } from './files/file-url.ts';
+import { selectedGroup } from './selectors.ts';
+
+function chatById({ direct }: AppView, id: string | undefined): DirectChatView | undefined {
+  const isIt = ({ chat }: DirectChatView): boolean => chat === id;
+  return direct?.invitations.find(isIt) ?? direct?.chats.find(isIt);
+}
+
+export function directChatOf(app: AppView, ref: GroupRef): DirectChatView | undefined {
+  return chatById(app, app.groups.find((card) => card.ref === ref)?.group);
+}
+
+/** The selected chat, or the invitation on screen. */
+export function shownDirectChat({ app }: ChatState): DirectChatView | undefined {
+  return chatById(app, app.shownInvitation ?? selectedGroup(app)?.group);
+}
+
+/** The id of the direct chat on screen, if it has not admitted the user yet; otherwise null. A refusal has its own screen. */
+export function earlyChatId({ app, phase }: ChatState): string | null {
+  if (app.shownInvitation !== undefined) return app.shownInvitation;
+  const card = selectedGroup(app);
+  if (card?.isDirect !== true) return null;
+  const isEarly =
+    phase.kind === 'joining'
+      ? phase.mail !== 'refused'
+      : phase.kind === 'loading' && card.state === 'joining';
+  return isEarly ? card.group : null;
+}
+
+/** The address of a person's picture in the group where the chat began; null without one. */
+export function pictureAddressOf(
+  chat: DirectChatView | undefined,
+  face: ChatFace | undefined = chat,
+): string | null {
+  if (chat === undefined || face?.picture === undefined) return null;
+  return attachmentUrl(chat.group, face.picture, ['avatar']);
+}
