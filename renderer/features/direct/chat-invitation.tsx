@@ -19,7 +19,7 @@ export function ChatInvitation() {
   if (invitation === undefined) return null;
   return (
     <Banner kind="chat-invitation">
-      <div className="notice notice-news">
+      <div className="notice notice-news chat-invitation">
         <MessageCircle size={16} aria-hidden />
         <p role="status">{t.direct.wantsToWrite(sanitizeLine(invitation.name))}</p>
         <button

@@ -1,6 +1,6 @@
 /** The delivery of the user's (Ann's) messages, from each kind of evidence. */
 import { expect, test } from 'vitest';
-import { keyOf, member, peer, snapshot, status } from '../../testing/samples.ts';
+import { appView, keyOf, member, peer, snapshot, status } from '../../testing/samples.ts';
 import { deliveryOf, describeDelivery } from './delivery.ts';
 
 const [ann, ben, chiara, annsPhone, bensPhone] = [1, 2, 3, 4, 5].map(keyOf);
@@ -12,6 +12,7 @@ const FINAL = { seq: 7, state: 'final' };
 /** Ann is the only one online, in a group with the mailbox, and her message `m5` has no number. */
 function shown({ file, group, mail, presence, row, ...part }) {
   const facts = {
+    app: appView(),
     status: status({ established: false, leader: null, peers: [], members, mailbox, ...group }),
     presence: { ...snapshot().presence, ...presence },
     deliveries: [{ message: 'm5', leftFor: [], deliveredTo: [], ...mail }],
