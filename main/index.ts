@@ -207,7 +207,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
-    manager.get(group)?.commands?.files.whole(message) ?? null;
+    manager.get(group)?.open?.files.whole(message) ?? null;
   guardPage(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
@@ -305,7 +305,7 @@ function openGroups(
     log,
     isWanted: () => store.settings().nearby,
     startsLate: hasFirewallPrompt(),
-    inviteTo: async (group) => (await manager.get(group)?.commands?.inviteForOne()) ?? null,
+    inviteTo: async (group) => (await manager.get(group)?.open?.invites.inviteForOne()) ?? null,
     asked: (group, name) =>
       notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.startScreen.enterAs(link, name),

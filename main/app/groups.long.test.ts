@@ -742,10 +742,9 @@ describe('an open group', () => {
     expect(rows.map((each) => each.seq)).toEqual(
       Array.from({ length: 200 }, (_, index) => index + 103),
     );
-    expect(await manager.get(selected())?.commands?.loadRows({ from: 1, limit: 2 })).toMatchObject([
-      { seq: 1 },
-      { seq: 2 },
-    ]);
+    expect(
+      await manager.get(selected())?.open?.queries.loadRows({ from: 1, limit: 2 }),
+    ).toMatchObject([{ seq: 1 }, { seq: 2 }]);
   });
 
   test('a message is reported as accepted, and stays pending until its row exists', async () => {

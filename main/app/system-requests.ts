@@ -56,8 +56,8 @@ export function createSystemHandlers(
   return {
     exportConversation: async ({ form, group }) => {
       const of = manager.get(group);
-      if (!of?.commands) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
-      const source = await of.commands.exportSource(of.card().name, showProgress);
+      if (!of?.open) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
+      const source = await of.open.queries.exportSource(of.card().name, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);

@@ -328,14 +328,18 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites and queries in an open group; handled by main/peer/groups/user-commands.ts. */
-export const USER_COMMAND_REQUESTS = {
+/** Invites to an open group; handled by main/peer/groups/group-invites.ts. */
+export const INVITE_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
     outcome<InviteView>,
   ),
   /** All members' valid invites, oldest first; null while the group is not open. */
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
+};
+
+/** Handled by main/peer/groups/key-verification.ts. */
+export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
   getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
   /**
@@ -343,6 +347,10 @@ export const USER_COMMAND_REQUESTS = {
    * their keys; null if the safety number has changed meanwhile.
    */
   confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
+};
+
+/** Reading the conversation; handled by main/peer/groups/conversation-queries.ts. */
+export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
   /** The newest final lists that are not closed, the newest first. */
@@ -547,7 +555,9 @@ export const REQUESTS = {
   ...TOPIC_REQUESTS,
   ...GROUP_INFO_REQUESTS,
   ...MEMBERSHIP_REQUESTS,
-  ...USER_COMMAND_REQUESTS,
+  ...INVITE_REQUESTS,
+  ...SAFETY_NUMBER_REQUESTS,
+  ...QUERY_REQUESTS,
   ...FILE_REQUESTS,
   ...COMPOSER_REQUESTS,
   ...WINDOW_REQUESTS,
@@ -590,7 +600,9 @@ export type TopicHandlers = HandlersInGroup<typeof TOPIC_REQUESTS>;
 export type GroupInfoHandlers = HandlersInGroup<typeof GROUP_INFO_REQUESTS>;
 export type MembershipHandlers = HandlersInGroup<typeof MEMBERSHIP_REQUESTS>;
 export type FileHandlers = HandlersInGroup<typeof FILE_REQUESTS>;
-export type UserCommandHandlers = HandlersInGroup<typeof USER_COMMAND_REQUESTS>;
+export type InviteHandlers = HandlersInGroup<typeof INVITE_REQUESTS>;
+export type SafetyNumberHandlers = HandlersInGroup<typeof SAFETY_NUMBER_REQUESTS>;
+export type QueryHandlers = HandlersInGroup<typeof QUERY_REQUESTS>;
 
 /** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {

@@ -12,7 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { streamChunks } from '../../peer/files/complete-file.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
-import type { UserCommands } from '../../peer/groups/user-commands.ts';
+import type { OpenGroup } from '../../peer/groups/open-group.ts';
 import { saveFile } from './save-dialog.ts';
 import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
@@ -34,11 +34,11 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
   const { askWhereFile, manager, onSaved, startDrag } = options;
   return {
     saveFile: async ({ group, message }) => {
-      const commands = manager.get(group)?.commands ?? null;
-      if (commands === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
-      const file = commands.files.whole(message);
+      const open = manager.get(group)?.open ?? null;
+      if (open === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
+      const file = open.files.whole(message);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
-      const path = await askWhereFile(await nameOf(commands, message));
+      const path = await askWhereFile(await nameOf(open, message));
       if (path === null) return ok(null);
       const written = await saveFile(path, streamChunks(file));
       if (!written.ok) return written;
@@ -58,7 +58,7 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
       return ok(null);
     },
     isAnimated: async ({ group, message }) => {
-      const file = manager.get(group)?.commands?.files.whole(message) ?? null;
+      const file = manager.get(group)?.open?.files.whole(message) ?? null;
       return file !== null && isAnimated(file);
     },
     copyPicture: async ({ height, pixels, width }) => {
@@ -76,14 +76,14 @@ async function temporaryCopy(
   isAllowed: (name: string) => boolean,
 ): Promise<Result<string, PeerError>> {
   const refuse = (why: string) => err<PeerError>({ code: 'NOT_READY', message: why, fatal: false });
-  const commands = manager.get(group)?.commands ?? null;
-  if (commands === null) return refuse(t.errors.notOpen);
-  const name = await nameOf(commands, message);
+  const open = manager.get(group)?.open ?? null;
+  if (open === null) return refuse(t.errors.notOpen);
+  const name = await nameOf(open, message);
   if (!isAllowed(name)) return refuse(t.files.onlySaved);
-  return commands.files.lend(message, portableFileName(name));
+  return open.files.lend(message, portableFileName(name));
 }
 
 /** The file name that the sender gave. */
-async function nameOf(commands: UserCommands, message: MessageId): Promise<string> {
-  return (await commands.fileOf(message))?.name ?? t.files.media.file;
+async function nameOf(open: OpenGroup, message: MessageId): Promise<string> {
+  return (await open.queries.fileOf(message))?.name ?? t.files.media.file;
 }

@@ -12,12 +12,12 @@ export async function forwardFile(
   manager: Pick<GroupManager, 'get'>,
   { from, message, text, to }: Args<'forwardFile'>,
 ): Promise<Answer<'forwardFile'>> {
-  const source = manager.get(from)?.commands ?? null;
-  const target = manager.get(to)?.commands ?? null;
+  const source = manager.get(from)?.open ?? null;
+  const target = manager.get(to)?.open ?? null;
   if (source === null || target === null) {
     return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   }
-  const file = await source.fileOf(message);
+  const file = await source.queries.fileOf(message);
   const whole = source.files.whole(message);
   if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
   return target.files.forward(file, whole, text);

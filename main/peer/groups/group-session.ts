@@ -59,7 +59,7 @@ import { ReadState } from './read-state.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
-import { UserCommands } from './user-commands.ts';
+import { OpenGroup } from './open-group.ts';
 import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-throttle.ts';
 
@@ -161,8 +161,8 @@ export class GroupSession implements GroupHandlers {
   }
 
   /** Null unless the group is open. */
-  get commands(): UserCommands | null {
-    return this.phase.kind === 'open' ? (this.opener.attempt?.commands ?? null) : null;
+  get open(): OpenGroup | null {
+    return this.phase.kind === 'open' ? (this.opener.attempt?.open ?? null) : null;
   }
 
   get #presence(): PresenceView {
@@ -185,7 +185,7 @@ export class GroupSession implements GroupHandlers {
       return false;
     if (usesMailbox(this.#status)) return false;
     const isUnreachable = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
-    return !isUnreachable && (this.commands?.getInvites() ?? []).length > 0;
+    return !isUnreachable && (this.open?.invites.getInvites() ?? []).length > 0;
   }
 
   /** Whether the mailbox can deliver the user's messages to some other member. */
@@ -422,14 +422,14 @@ export class GroupSession implements GroupHandlers {
         this.#self = person ?? key;
         const known = { group: bytesOfHex(group), self: this.#self, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
-        const commands = new UserCommands({
+        const open = new OpenGroup({
           peer,
           conversation,
           group,
           site,
-          confirmSafetyNumber: (compared) => store.updateGroupLater(this.ref, { compared }),
+          saveVerifiedKeys: (compared) => store.updateGroupLater(this.ref, { compared }),
         });
-        return { conversation, commands };
+        return { conversation, open };
       },
       onOpened: ({ opening }, peer, hasWaited) => {
         this.#onStatus(peer.status());

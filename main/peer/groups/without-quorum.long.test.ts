@@ -48,22 +48,22 @@ async function leftAlone() {
     groupName: 'Lab',
   });
   const ref = windowSession.selected ?? '';
-  const ada = await until(() => must(manager.get(ref)?.commands, 'the group is open'));
+  const ada = await until(() => must(manager.get(ref)?.open, 'the group is open'));
   const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
   await finalAt(node, node.messages.sendMessage('Which quince?', { re: message }));
   const found = async (typed: string): Promise<readonly string[]> => {
-    const { hits } = await ada.search({ typed, before: null, limit: 10 });
+    const { hits } = await ada.queries.search({ typed, before: null, limit: 10 });
     return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
   };
   await until(async () => expect(await found('quince')).toHaveLength(2));
-  const [row] = await ada.findMessages({ messages: [message] });
+  const [row] = await ada.queries.findMessages({ messages: [message] });
   await ben.close();
   await until(() => expect(node.status().established).toBe(false));
   const exported = async (): Promise<string> =>
-    text(plainTextOf(valueOf(await ada.exportSource('Lab', () => undefined))));
+    text(plainTextOf(valueOf(await ada.queries.exportSource('Lab', () => undefined))));
   const folder = store.folderOf(ref);
   const settings = (): string => readFileSync(join(root, 'lockstep.json'), 'utf8');
   return {

@@ -58,9 +58,7 @@ describe('staying in step', () => {
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
     laptop.group('Choir').setNotificationLevel({ announced: 'calls' });
-    await laptop
-      .group('Choir')
-      .commands?.run(({ messages }) => messages.nameSelf({ name: 'Ada L.' }));
+    await laptop.group('Choir').open?.run(({ messages }) => messages.nameSelf({ name: 'Ada L.' }));
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
     await laptop.quit();
@@ -151,7 +149,7 @@ describe('staying in step', () => {
     const act = async (app: TestApp, announced: 'off' | 'calls'): Promise<void> => {
       const group = app.group('Choir');
       await app.say('Choir', `From the ${app.name}`);
-      await group.commands?.run(({ messages }) => messages.nameSelf({ name: `Ada ${app.name}` }));
+      await group.open?.run(({ messages }) => messages.nameSelf({ name: `Ada ${app.name}` }));
       group.setNotificationLevel({ announced });
       await group.readState.muteTopic({
         topic: (announced === 'off' ? 'a' : 'b').repeat(16),
@@ -290,9 +288,7 @@ describe('linking', () => {
     );
     await laptop.startGroup('Choir');
     valueOf(
-      await laptop
-        .group('Choir')
-        .commands.run(({ mailbox }) => mailbox.chooseRelays({ relays: urls })),
+      await laptop.group('Choir').open.run(({ mailbox }) => mailbox.chooseRelays({ relays: urls })),
     );
     await laptop.say('Choir', 'Before the link');
     await until(() => expect(laptop.group('Choir').status?.mailbox?.state).toBe('on'));
@@ -308,7 +304,7 @@ describe('retiring', () => {
     await friendOf(laptop, 'Books');
     await untilInStep(laptop, desktop);
     const thief = await linkedApp('Thief', laptop);
-    await laptop.group('Books').commands?.makeInvite({ until: 0, uses: 0 });
+    await laptop.group('Books').open?.invites.makeInvite({ until: 0, uses: 0 });
     await untilInStep(laptop, desktop, thief);
     await Promise.all([laptop.quit(), thief.quit()]);
     const [, stolen, linked] = desktop.view.list;
@@ -329,7 +325,7 @@ describe('retiring', () => {
       );
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
-    expect(desktop.group('Books').commands?.getInvites()).toEqual([]);
+    expect(desktop.group('Books').open?.invites.getInvites()).toEqual([]);
     expect(desktop.group('Later').peer?.last.devices.invites()).toEqual([]);
   });
 

@@ -192,7 +192,7 @@ test.each([
     }
     valueOf(await writeTo(app, group, to));
     await app.say(to, `from ${app.name}`);
-    const { files } = app.group(to).commands!;
+    const { files } = app.group(to).open!;
     valueOf(await files.beginFile({ size: 3 }));
     valueOf(await files.addToFile({ bytes: Uint8Array.of(1, 2, 3) }));
     valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, re: null }));

@@ -12,7 +12,7 @@ test('first texts are not sealed for a device that was retired after its invitat
   const chat = {
     id: 'ab'.repeat(16),
     status: { key: ada },
-    group: { commands: { loadRows: async () => rows }, snapshot: () => ({ pending: [] }) },
+    group: { open: { queries: { loadRows: async () => rows } }, snapshot: () => ({ pending: [] }) },
     peer: { history: { find: async () => ({ author: ada }) } },
   };
   const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));

@@ -17,9 +17,9 @@ import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(chat: Running, via: Running, offer: ChatOffer): Promise<void> {
-  const { commands } = chat.group;
-  if (commands === null) return;
-  const first = (await ownTextsIn(chat, commands))
+  const { open } = chat.group;
+  if (open === null) return;
+  const first = (await ownTextsIn(chat, open))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];

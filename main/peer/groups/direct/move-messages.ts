@@ -3,7 +3,7 @@ import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';
 import type { Running } from '../user/running-group.ts';
-import type { UserCommands } from '../user-commands.ts';
+import type { OpenGroup } from '../open-group.ts';
 import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;
@@ -19,7 +19,7 @@ export async function moveMessages(
   to: Running,
   store: DirectStore,
 ): Promise<boolean> {
-  const [source, target] = [from.group.commands, to.group.commands];
+  const [source, target] = [from.group.open, to.group.open];
   if (source === null || target === null) return false;
   const moved = (store.data.moved[from.id] ??= []);
   await from.peer.files.loaded;
@@ -38,13 +38,13 @@ export async function moveMessages(
 /** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
 export async function ownTextsIn(
   { group, peer, status }: Running,
-  source: UserCommands,
+  source: OpenGroup,
 ): Promise<Text[]> {
   // Taken first: a message that becomes final meanwhile is then found twice, and not missed.
   const { pending } = group.snapshot();
   const texts = new Map<MessageId, Text>();
   for (let from = 1; ; from += PAGE_ROWS) {
-    const rows = await source.loadRows({ from, limit: PAGE_ROWS });
+    const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });
     for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
     if (rows.length < PAGE_ROWS) break;
   }
@@ -60,8 +60,8 @@ export async function ownTextsIn(
 
 function sendAgain(
   { file, id, list, text }: Text,
-  source: UserCommands,
-  target: UserCommands,
+  source: OpenGroup,
+  target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
   const whole = source.files.whole(id);
   if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);

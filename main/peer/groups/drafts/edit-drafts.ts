@@ -34,6 +34,6 @@ export async function dropDeletedEdits(
 
 async function isDeleted(group: GroupSession, message: MessageId): Promise<boolean> {
   const pending = foldPending(group.snapshot().pending).rows;
-  const final = (await group.commands?.findMessages({ messages: [message] })) ?? [];
+  const final = (await group.open?.queries.findMessages({ messages: [message] })) ?? [];
   return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../../node/testing/peers.ts';
-import { UserCommands } from '../user-commands.ts';
+import { GroupInvites } from '../group-invites.ts';
 
 test('the app lists an invite during its grace, without a link to share', () => {
   const invites = [60_000, INVITE_GRACE_MS + 60_000].map((ago) => ({
@@ -10,7 +10,7 @@ test('the app lists an invite during its grace, without a link to share', () => 
   }));
   const listed = (mailbox?: object) => {
     const peer = { status: () => ({ mailbox }), last: { membership: { invites: () => invites } } };
-    return new UserCommands({ peer, site: () => null }).getInvites();
+    return new GroupInvites({ peer, site: () => null }).getInvites();
   };
   expect(listed({ state: 'on' })).toEqual([{ ...invites[0], link: null }]);
   expect(listed()).toEqual([]);

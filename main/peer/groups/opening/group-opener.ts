@@ -40,7 +40,7 @@ import {
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { UserCommands } from '../user-commands.ts';
+import type { OpenGroup } from '../open-group.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import { formErrorFor } from './form-errors.ts';
 import type { Prefill } from './onboarding-defaults.ts';
@@ -71,7 +71,7 @@ export interface GroupOpenerListener {
     peer: PeerHandle,
     ready: PeerReadyEvent,
     fail: (error: PeerError) => void,
-  ) => { readonly conversation: Conversation; readonly commands: UserCommands };
+  ) => { readonly conversation: Conversation; readonly open: OpenGroup };
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (
     attempt: Readonly<OpeningAttempt>,
@@ -108,7 +108,7 @@ export interface OpeningAttempt {
   ready: PeerReadyEvent | null;
   /** Set together with `commands` once the peer is ready. */
   conversation: Conversation | null;
-  commands: UserCommands | null;
+  open: OpenGroup | null;
   /** A fatal error has been reported. */
   failed: boolean;
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
@@ -192,7 +192,7 @@ export class GroupOpener {
       peer: null,
       ready: null,
       conversation: null,
-      commands: null,
+      open: null,
       failed: false,
       isShown: false,
       earlyError: null,
@@ -240,14 +240,14 @@ export class GroupOpener {
 
   async #leaveGroupOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
     if (attempt === null) return;
-    const { opened, commands, peer, ready } = attempt;
+    const { opened, open, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
     if (peer === null) return withTimeout(opened, LEAVE_MAX_MS);
     if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
     const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
-      Promise.all([commands?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
+      Promise.all([open?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
       LEAVE_MAX_MS,
     );
     this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
@@ -471,11 +471,11 @@ export class GroupOpener {
       return;
     }
     const openedAt = Date.now();
-    const { commands, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
+    const { open, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
       this.#onFatal(attempt, error),
     );
     attempt.conversation = conversation;
-    attempt.commands = commands;
+    attempt.open = open;
     await conversation.begin(peer.last.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(

@@ -28,14 +28,14 @@ import type { GroupSession } from '../group-session.ts';
 /** How much of a text is sent after its first mark, UTF-16 units. More than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<GroupSession, 'commands' | 'ref' | 'snapshot'>;
+type Source = Pick<GroupSession, 'open' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
   group: Source,
   ids: readonly MessageId[],
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly erased: readonly MessageId[] }> {
-  const final = (await group.commands?.findMessages({ messages: ids })) ?? [];
+  const final = (await group.open?.queries.findMessages({ messages: ids })) ?? [];
   const { status, pending } = group.snapshot();
   const wanted = new Set(ids);
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
@@ -52,15 +52,15 @@ export async function searchInGroup(
   typed: string,
   limit: number,
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly isComplete: boolean }> {
-  const { commands } = group;
-  if (commands === null) return { messages: [], isComplete: true };
+  const { open } = group;
+  if (open === null) return { messages: [], isComplete: true };
   // The index knows only the earlier text of a message with a pending edit.
   const edited = group
     .snapshot()
     .pending.flatMap(({ payload }) => (payload.kind === 'edit' ? [payload.message] : []));
   const [{ hits, isComplete }, editedRows] = await Promise.all([
-    commands.search({ typed, before: null, limit: limit + edited.length }),
-    commands.findMessages({ messages: edited }),
+    open.queries.search({ typed, before: null, limit: limit + edited.length }),
+    open.queries.findMessages({ messages: edited }),
   ]);
   const { status, pending } = group.snapshot();
   const names = displayNamesOf(status?.members ?? []);

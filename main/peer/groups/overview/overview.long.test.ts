@@ -57,12 +57,12 @@ function appAt(root = temporaryFolder()) {
       groupName,
     });
     const group = must(manager.get(session.selected ?? ''), 'the group is listed');
-    const commands = await until(() => must(group.commands, 'the group is open'));
-    const peer = valueOf(await commands.run((value) => ({ ok: true, value }))) as Peer;
+    const open = await until(() => must(group.open, 'the group is open'));
+    const peer = valueOf(await open.run((value) => ({ ok: true, value }))) as Peer;
     const say = async (text: string) => {
       const id = await finalAt(peer, peer.messages.sendMessage(text));
       await until(async () =>
-        expect(await commands.findMessages({ messages: [id] })).toHaveLength(1),
+        expect(await open.queries.findMessages({ messages: [id] })).toHaveLength(1),
       );
       return id;
     };

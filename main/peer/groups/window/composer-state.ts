@@ -43,9 +43,9 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     text,
     topic,
   }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
-    const commands = this.#options.manager.get(ref)?.commands ?? null;
-    if (commands === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
-    const sent = commands.run(({ messages }) =>
+    const open = this.#options.manager.get(ref)?.open ?? null;
+    if (open === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
+    const sent = open.run(({ messages }) =>
       messages.sendMessage(text, { re: re ?? undefined, topic }),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.

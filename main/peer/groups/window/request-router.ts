@@ -15,6 +15,7 @@ import {
   GROUP_INFO_REQUESTS,
   GROUP_REQUESTS,
   type GroupHandlers,
+  INVITE_REQUESTS,
   LIST_REQUESTS,
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
@@ -24,27 +25,28 @@ import {
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   NEARBY_REQUESTS,
+  QUERY_REQUESTS,
   READ_STATE_REQUESTS,
   type ReadStateHandlers,
   RECOVERY_REQUESTS,
   type RequestName,
   REQUESTS,
+  SAFETY_NUMBER_REQUESTS,
   START_SCREEN_REQUESTS,
   SYSTEM_REQUESTS,
   TOPIC_REQUESTS,
-  USER_COMMAND_REQUESTS,
   WINDOW_REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
-import type { UserCommands } from '../user-commands.ts';
+import type { OpenGroup } from '../open-group.ts';
 
-/** A group's handlers. `commands` is null unless the group is open. */
+/** A group's handlers. `open` is null unless the group is open. */
 type AnsweringGroup = GroupHandlers & {
   readonly readState: ReadStateHandlers;
   readonly mailbox: MailboxHandlers;
   readonly marks: MarkHandlers;
-  readonly commands: UserCommands | null;
+  readonly open: OpenGroup | null;
 };
 
 /** The request handlers. Requests about a group are routed to that group. */
@@ -82,8 +84,10 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
   [MARK_REQUESTS, inGroup(to((group) => group.marks))],
   [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],
-  [USER_COMMAND_REQUESTS, inOpenGroup(to((commands) => commands))],
-  [FILE_REQUESTS, inOpenGroup(to((commands) => commands.files))],
+  [INVITE_REQUESTS, inOpenGroup(to((open) => open.invites))],
+  [SAFETY_NUMBER_REQUESTS, inOpenGroup(to((open) => open.verification))],
+  [QUERY_REQUESTS, inOpenGroup(to((open) => open.queries))],
+  [FILE_REQUESTS, inOpenGroup(to((open) => open.files))],
   [MESSAGE_REQUESTS, inPeer(to((peer) => peer.messages))],
   [LIST_REQUESTS, inPeer(to((peer) => peer.lists))],
   [TOPIC_REQUESTS, inPeer(to((peer) => peer.topics))],
@@ -128,14 +132,12 @@ function inGroup(route: Route<AnsweringGroup>): Route<RequestHandlers> {
   };
 }
 
-function inOpenGroup(route: Route<UserCommands>): Route<RequestHandlers> {
-  return inGroup(({ commands }, name, args) =>
-    commands === null ? REQUESTS[name].fallback(t.errors.notOpen) : route(commands, name, args),
+function inOpenGroup(route: Route<OpenGroup>): Route<RequestHandlers> {
+  return inGroup(({ open }, name, args) =>
+    open === null ? REQUESTS[name].fallback(t.errors.notOpen) : route(open, name, args),
   );
 }
 
 function inPeer(route: Route<Peer>): Route<RequestHandlers> {
-  return inOpenGroup((commands, name, args) =>
-    commands.run((peer) => route(peer, name, args) as never),
-  );
+  return inOpenGroup((open, name, args) => open.run((peer) => route(peer, name, args) as never));
 }

@@ -124,7 +124,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Prefills the start screen to rejoin a group as a new member. */
   joinAgain({ group }: Args<'joinAgain'>): null {
-    const link = this.#options.manager.get(group)?.commands?.rejoinLink() ?? null;
+    const link = this.#options.manager.get(group)?.open?.invites.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
     return null;
   }

@@ -24,14 +24,14 @@ test('invites for the renderer point to the current site; those passed between a
       port: 0,
       groupName: 'Lab',
     });
-    const commands = manager.get(windowSession.selected ?? '')?.commands;
+    const open = manager.get(windowSession.selected ?? '')?.open;
     const link = 'https://a.example/join/#lockstep://x';
-    expect(commands?.getInvites()).toMatchObject([{ link }]);
-    const made = await commands?.makeInvite({ uses: 1, until: 0 });
+    expect(open?.invites.getInvites()).toMatchObject([{ link }]);
+    const made = await open?.invites.makeInvite({ uses: 1, until: 0 });
     expect(made).toMatchObject({ ok: true, value: { link } });
-    expect(await commands?.inviteForOne()).toBe('lockstep://x');
+    expect(await open?.invites.inviteForOne()).toBe('lockstep://x');
     site = 'https://b.example';
-    expect(commands?.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
+    expect(open?.invites.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
   } finally {
     await manager.leave();
     store.flush();

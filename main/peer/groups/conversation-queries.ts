@@ -1,0 +1,100 @@
+/** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Answer, GroupArgs, QueryHandlers } from '../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
+import type { Attachment } from '../../../shared/record/attachment.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { pendingHidingsOf } from '../../../shared/view/changes.ts';
+import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
+import { pictureReadersOf } from '../group-info/picture-readers.ts';
+import { type ExportSource, withPending } from '../view/export-source.ts';
+import type { Conversation } from './conversation.ts';
+import { notReady } from './error-text.ts';
+import type { GroupFiles } from './group-files.ts';
+import type { PeerHandle } from './peer-handle.ts';
+
+export interface ConversationQueriesOptions {
+  readonly peer: PeerHandle;
+  readonly conversation: Conversation;
+  readonly files: GroupFiles;
+  /** Group id, hex. */
+  readonly group: string;
+}
+
+export class ConversationQueries implements QueryHandlers {
+  readonly #options: ConversationQueriesOptions;
+
+  constructor(options: ConversationQueriesOptions) {
+    this.#options = options;
+  }
+
+  loadRows(query: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#options.conversation.ask({ kind: 'rows', ...query });
+  }
+
+  getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
+    return this.#options.conversation.ask({ kind: 'lists', limit });
+  }
+
+  findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
+    return this.#options.conversation.ask({ kind: 'find', ids: messages });
+  }
+
+  /** A message's attachment; null if it has none. */
+  async fileOf(message: MessageId): Promise<Attachment | null> {
+    const pending = this.#options.conversation.pending.find(({ id }) => id === message)?.payload;
+    const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
+    return (content?.kind === 'text' ? content.file : undefined) ?? null;
+  }
+
+  getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
+    void this.#options.files.findHolders(message);
+    return this.#options.conversation.ask({ kind: 'details', id: message });
+  }
+
+  async getGap({ from, to }: GroupArgs<'getGap'>): Promise<Answer<'getGap'>> {
+    const length = Math.max(0, to - from + 1);
+    const { history } = await this.#options.peer.whenRunning();
+    return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
+  }
+
+  search(query: GroupArgs<'search'>): Promise<Answer<'search'>> {
+    const { conversation, peer } = this.#options;
+    const { members, topics = [] } = peer.status();
+    const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.pending)];
+    return conversation.ask({ kind: 'search', ...query, names, topics, hiders });
+  }
+
+  findPlace(query: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
+    return this.#options.conversation.ask({ kind: 'place', ...query });
+  }
+
+  /** An export source over the final messages and the pending ones. */
+  async exportSource(
+    title: string,
+    onRead: ExportSource['onRead'],
+  ): Promise<Result<ExportSource, PeerError>> {
+    const { conversation, group, peer } = this.#options;
+    // A dummy search: only `isComplete` matters.
+    const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
+    if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
+    const status = peer.status();
+    const { commit, members, topics = [] } = status;
+    const source: ExportSource = {
+      title,
+      group,
+      commit,
+      onRead,
+      topics,
+      names: displayNamesOf(members),
+      places: conversation.allTopics.places,
+      readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
+      info: status,
+      pictures: pictureReadersOf(status, (message) => this.#options.files.whole(message)),
+      readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
+      findRows: (ids) => conversation.ask({ kind: 'find', ids }),
+    };
+    return ok(withPending(source, conversation.pending));
+  }
+}

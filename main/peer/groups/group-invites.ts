@@ -1,0 +1,65 @@
+/** Makes and lists the invites of an open group, with their links as the user shares them. */
+import { invitationPageUrl } from '../../../shared/invites/link.ts';
+import type { Answer, GroupArgs, InviteHandlers } from '../../../shared/ipc/requests.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
+import { ok } from '../../../shared/result.ts';
+import { localised } from './error-text.ts';
+import type { PeerHandle } from './peer-handle.ts';
+
+const DAY_MS = 24 * 3_600_000;
+
+export interface GroupInvitesOptions {
+  readonly peer: PeerHandle;
+  /** The URL of the site, which the user may change; null if there is none. */
+  readonly site: () => string | null;
+}
+
+export class GroupInvites implements InviteHandlers {
+  readonly #options: GroupInvitesOptions;
+
+  constructor(options: GroupInvitesOptions) {
+    this.#options = options;
+  }
+
+  async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+    const made = await this.#make(terms);
+    return made.ok ? ok(this.#withSiteLink(made.value)) : made;
+  }
+
+  getInvites(): Answer<'getInvites'> {
+    const now = Date.now();
+    const { peer } = this.#options;
+    // With a mailbox, an expired invite still admits for a grace period. It is listed without its link, so that it can be revoked.
+    const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    return peer.last.membership
+      .invites()
+      .filter((invite) => isInviteUsable(invite, now - graceMs))
+      .map((invite) =>
+        isInviteUsable(invite, now) ? this.#withSiteLink(invite) : { ...invite, link: null },
+      );
+  }
+
+  /** Points the link at the site, so that it also works for people without Lockstep. */
+  #withSiteLink(invite: InviteView): InviteView {
+    const site = this.#options.site();
+    if (site === null || invite.link === null) return invite;
+    return { ...invite, link: invitationPageUrl(site, invite.link) };
+  }
+
+  /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
+  async inviteForOne(): Promise<string | null> {
+    const made = await this.#make({ uses: 1, until: Date.now() + DAY_MS });
+    return made.ok ? made.value.link : null;
+  }
+
+  /** An invite link with which the user can rejoin as a new member. */
+  rejoinLink(): string | null {
+    return this.#options.peer.last.membership.rejoinLink();
+  }
+
+  async #make(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+    const { membership } = await this.#options.peer.whenRunning();
+    return localised(await membership.makeInvite(terms));
+  }
+}

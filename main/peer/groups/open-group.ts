@@ -1,0 +1,37 @@
+/** What a group offers only while it is open: the peer's commands, and the handlers of the requests that need a peer. */
+import type { PeerError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { Peer } from '../assembly/peer.ts';
+import { ConversationQueries, type ConversationQueriesOptions } from './conversation-queries.ts';
+import { localised } from './error-text.ts';
+import { GroupFiles } from './group-files.ts';
+import { GroupInvites, type GroupInvitesOptions } from './group-invites.ts';
+import { KeyVerification, type KeyVerificationOptions } from './key-verification.ts';
+import type { PeerHandle } from './peer-handle.ts';
+
+type OpenGroupOptions = Omit<ConversationQueriesOptions, 'files'> &
+  GroupInvitesOptions &
+  KeyVerificationOptions;
+
+export class OpenGroup {
+  readonly files: GroupFiles;
+  readonly invites: GroupInvites;
+  readonly queries: ConversationQueries;
+  readonly verification: KeyVerification;
+  readonly #peer: PeerHandle;
+
+  constructor(options: OpenGroupOptions) {
+    this.#peer = options.peer;
+    this.files = new GroupFiles(options.peer);
+    this.invites = new GroupInvites(options);
+    this.queries = new ConversationQueries({ ...options, files: this.files });
+    this.verification = new KeyVerification(options);
+  }
+
+  /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
+  async run<Value>(
+    command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+  ): Promise<Result<Value, PeerError>> {
+    return localised(await command(await this.#peer.whenRunning()));
+  }
+}
