@@ -44,7 +44,7 @@ import {
   denyHosts,
   denyNetwork,
   enableSandbox,
-  isPreviewWanted,
+  isLinkPreviewWanted,
   limitPermissions,
   openExternalLink,
   registerPageScheme,
@@ -75,7 +75,7 @@ import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { RelaySupply } from './peer/groups/mailbox/relay-supply.ts';
 import type { PeerOptions } from './peer/node/peer-options.ts';
 import { serveControlSocket } from './cli/control-socket.ts';
-import { PREVIEW_NETWORK } from './link-preview/network.ts';
+import { LINK_PREVIEW_NETWORK } from './link-preview/network.ts';
 import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';
 import { AppDiscovery } from './peer/groups/discovery.ts';
 import { GroupManager } from './peer/groups/group-manager.ts';
@@ -427,10 +427,10 @@ function openUpdates(changed: () => void): Updates {
 
 /** Fetches a link preview that the user has asked for. */
 async function getLinkPreview(window: BrowserWindow, url: string): Promise<LinkPreviewData | null> {
-  const isMeant = await isPreviewWanted(url, window.webContents);
+  const isWanted = await isLinkPreviewWanted(url, window.webContents);
   // Loaded lazily: the HTML parser is large, and most runs never need it.
-  return isMeant
-    ? (await import('./link-preview/preview.ts')).fetchLinkPreview(url, PREVIEW_NETWORK)
+  return isWanted
+    ? (await import('./link-preview/preview.ts')).fetchLinkPreview(url, LINK_PREVIEW_NETWORK)
     : null;
 }
 

@@ -10,7 +10,7 @@ import { connect } from 'node:tls';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createCertificate } from '../platform/network/certificate.ts';
 import { fetchLinkPreview } from './preview.ts';
-import type { CheckedServer as Place, PreviewNetwork } from './fetch-page.ts';
+import type { CheckedServer as Place, LinkPreviewNetwork } from './fetch-page.ts';
 
 const PUBLIC = '93.184.215.14';
 /** Just the header of a 2 × 1 PNG. */
@@ -38,7 +38,7 @@ afterEach(async () => {
   await once(server, 'close');
 });
 
-const ways: PreviewNetwork = {
+const ways: LinkPreviewNetwork = {
   lookUp: async (name) => {
     lookedUp.push(name);
     return addresses[name] ?? [];
@@ -172,7 +172,7 @@ test('previews a link to a picture as that picture', async () => {
 
 test('falls back on the other IP family when an address does not answer', async () => {
   serve({ '/': '<title>B</title>' });
-  const connectTo = (isThere: (address: string) => boolean): PreviewNetwork => ({
+  const connectTo = (isThere: (address: string) => boolean): LinkPreviewNetwork => ({
     ...ways,
     connect: (place, signal) =>
       isThere(place.address)

@@ -16,7 +16,7 @@ export interface CheckedServer {
 }
 
 /** DNS and TLS. Tests inject fakes that reach no other computer. */
-export interface PreviewNetwork {
+export interface LinkPreviewNetwork {
   /** Resolves a host name to all its IP addresses. */
   readonly lookUp: (name: string) => Promise<readonly string[]>;
   /** Rejects if the server is unreachable or its certificate does not match. */
@@ -52,7 +52,7 @@ const HEADERS = {
 /** Null if there is no page or the URL is not allowed. Rejects on a network failure or when the signal aborts. */
 export async function openWebPage(
   address: string,
-  network: PreviewNetwork,
+  network: LinkPreviewNetwork,
   signal: AbortSignal,
 ): Promise<WebPage | null> {
   let next: string | undefined = address;
@@ -80,7 +80,7 @@ function isPlain(encoding = 'identity'): boolean {
 
 async function ask(
   url: URL,
-  { connect, lookUp }: PreviewNetwork,
+  { connect, lookUp }: LinkPreviewNetwork,
   signal: AbortSignal,
 ): Promise<IncomingMessage | null> {
   if (!hasOnlyName(url)) return null;
@@ -103,7 +103,7 @@ async function ask(
 async function connectToOne(
   [first = '', ...others]: readonly string[],
   name: string,
-  connect: PreviewNetwork['connect'],
+  connect: LinkPreviewNetwork['connect'],
   signal: AbortSignal,
 ): Promise<Duplex> {
   const second = others.find((address) => isIP(address) !== isIP(first));

@@ -4,7 +4,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { expect, test, vi } from 'vitest';
-import { PREVIEW_NETWORK } from './network.ts';
+import { LINK_PREVIEW_NETWORK } from './network.ts';
 
 const told = vi.hoisted((): object[] => []);
 
@@ -29,8 +29,8 @@ vi.mock('node:tls', () => ({
 test('connects to the checked address and verifies the certificate against the host name', async () => {
   const server = { address: '93.184.215.14', name: 'a.example' };
   const { signal } = new AbortController();
-  expect(await PREVIEW_NETWORK.lookUp('a.example')).toEqual(['93.184.215.14']);
-  await PREVIEW_NETWORK.connect(server, signal);
+  expect(await LINK_PREVIEW_NETWORK.lookUp('a.example')).toEqual(['93.184.215.14']);
+  await LINK_PREVIEW_NETWORK.connect(server, signal);
   const options = {
     host: '93.184.215.14',
     port: 443,
@@ -39,6 +39,6 @@ test('connects to the checked address and verifies the certificate against the h
     ALPNProtocols: ['http/1.1'],
   };
   expect(told).toEqual([options]);
-  await expect(PREVIEW_NETWORK.connect(server, signal)).rejects.toThrow('no');
+  await expect(LINK_PREVIEW_NETWORK.connect(server, signal)).rejects.toThrow('no');
   expect(told).toEqual([options, options, { isGone: true }]);
 });

@@ -3,9 +3,9 @@
 import dns from 'node:dns/promises';
 import { once } from 'node:events';
 import tls from 'node:tls';
-import type { PreviewNetwork } from './fetch-page.ts';
+import type { LinkPreviewNetwork } from './fetch-page.ts';
 
-export const PREVIEW_NETWORK: PreviewNetwork = {
+export const LINK_PREVIEW_NETWORK: LinkPreviewNetwork = {
   lookUp: async (name) => {
     const found = await dns.lookup(name, { all: true });
     return found.map(({ address }) => address);

@@ -1,9 +1,9 @@
 /** Builds the link preview for a URL that the user has typed. */
 import { DRAWN_PIXELS_MAX, HEAD_BYTES, sniffMedia } from '../../shared/files/sniff.ts';
 import type { LinkPreviewData } from '../../shared/ipc/contract.ts';
-import { previewLine } from '../../shared/record/link-preview.ts';
+import { linkPreviewLine } from '../../shared/record/link-preview.ts';
 import { readHead } from './open-graph.ts';
-import { openWebPage, type PreviewNetwork, type WebPage } from './fetch-page.ts';
+import { openWebPage, type LinkPreviewNetwork, type WebPage } from './fetch-page.ts';
 
 /** Total timeout for the page and its picture. */
 const PREVIEW_TIMEOUT_MS = 10_000;
@@ -15,7 +15,7 @@ const NO_PICTURE = new Uint8Array(0);
 /** Null if the page has no title, is unreachable, or is blocked by the SSRF guard. */
 export async function fetchLinkPreview(
   address: string,
-  network: PreviewNetwork,
+  network: LinkPreviewNetwork,
   timeoutMs = PREVIEW_TIMEOUT_MS,
 ): Promise<LinkPreviewData | null> {
   const signal = AbortSignal.timeout(timeoutMs);
@@ -25,7 +25,7 @@ export async function fetchLinkPreview(
     if (page.type.startsWith('image/')) return await previewOfPicture(page);
     if (!/^$|html/i.test(page.type)) return null;
     const head = await readHead(page);
-    const [title, site] = [previewLine(head.title), previewLine(head.site)];
+    const [title, site] = [linkPreviewLine(head.title), linkPreviewLine(head.site)];
     if (title === '') return null;
     const picture = await pictureAt(head.picture, page.address, network, signal);
     return { title, site, picture: picture ?? NO_PICTURE };
@@ -40,7 +40,7 @@ async function previewOfPicture(page: WebPage): Promise<LinkPreviewData | null> 
   const { hostname, pathname } = page.address;
   const picture = await pictureIn(page);
   const name = decoded(pathname.slice(pathname.lastIndexOf('/') + 1));
-  return picture === null ? null : { title: previewLine(name) || hostname, site: '', picture };
+  return picture === null ? null : { title: linkPreviewLine(name) || hostname, site: '', picture };
 }
 
 function decoded(part: string): string {
@@ -55,7 +55,7 @@ function decoded(part: string): string {
 async function pictureAt(
   address: string,
   page: URL,
-  network: PreviewNetwork,
+  network: LinkPreviewNetwork,
   signal: AbortSignal,
 ): Promise<Uint8Array | null> {
   if (address === '' || !URL.canParse(address, page.href)) return null;

@@ -10,7 +10,7 @@ import type { Subscription } from './subscription.ts';
 export const PAYLOAD_BYTES_MAX = 3_993;
 /** Lengths in UTF-16 units. A unit takes at most six bytes in JSON, so with the subscription's limits a payload always fits. */
 const NAME_LENGTH = 64;
-const PREVIEW_LENGTH = 200;
+const NOTIFICATION_PREVIEW_LENGTH = 200;
 
 export interface PushedMessage {
   readonly groupName: string;
@@ -69,7 +69,7 @@ export function declarativePush(
   { author, groupName, isDirect = false, summary, text }: PushedMessage,
 ): Uint8Array {
   const line = (name: string): string => sanitizeLine(truncateToLength(name, NAME_LENGTH));
-  const words = plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim();
+  const words = plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim();
   const preview = words === '' ? notice : bidiIsolate(words);
   const newest = isDirect ? preview : `${line(author)}: ${preview}`;
   const body = previews ? [summary ?? [], newest].flat().join('\n') : notice;

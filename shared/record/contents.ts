@@ -37,7 +37,7 @@ import {
   type ReducedPicture,
   writeAttachment,
 } from './attachment.ts';
-import { type AddedPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
+import { type AddedLinkPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
 import { graphemesOf } from '../markup/truncate.ts';
 
@@ -151,7 +151,7 @@ export function decodeReaction(content: Uint8Array): Reaction | null {
   return r.error === null && isEmoji(emoji) ? { message, emoji, isOn } : null;
 }
 
-export function encodeLinkPreview({ message, preview }: AddedPreview): Uint8Array {
+export function encodeLinkPreview({ message, preview }: AddedLinkPreview): Uint8Array {
   writer.reset();
   writer.uuid(message);
   writeLinkPreview(writer, preview);
@@ -159,7 +159,7 @@ export function encodeLinkPreview({ message, preview }: AddedPreview): Uint8Arra
 }
 
 /** Null if malformed. */
-export function decodeLinkPreview(content: Uint8Array): AddedPreview | null {
+export function decodeLinkPreview(content: Uint8Array): AddedLinkPreview | null {
   return decodeWhole(content, (r) => ({ message: r.uuid(), preview: readLinkPreview(r) }));
 }
 

@@ -1,7 +1,7 @@
 /** Validation of link previews, and matching of their URLs in a text. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { hasAddress, isLinkPreview, previewLine } from './link-preview.ts';
+import { hasAddress, isLinkPreview, linkPreviewLine } from './link-preview.ts';
 
 const preview = {
   address: 'https://a.example/b?c=d#e',
@@ -47,9 +47,9 @@ test.each([
 });
 
 test('a page title is reduced to one line within the length limit', () => {
-  expect(previewLine(' A\n\t title \u202eof\u0000 two ')).toBe('A title of two');
+  expect(linkPreviewLine(' A\n\t title \u202eof\u0000 two ')).toBe('A title of two');
   for (const letter of ['a', 'ä', '漢', '👩🏽‍💻']) {
-    const line = previewLine(letter.repeat(5_000));
+    const line = linkPreviewLine(letter.repeat(5_000));
     expect(line.endsWith(`${letter}…`)).toBe(true);
     expect(encodeUtf8(line).length).toBeLessThanOrEqual(255);
     expect(isLinkPreview({ ...preview, title: line })).toBe(true);

@@ -23,7 +23,7 @@ export interface LinkPreview {
 }
 
 /** A preview for a link in an earlier message. */
-export interface AddedPreview {
+export interface AddedLinkPreview {
   readonly message: MessageId;
   readonly preview: LinkPreview;
 }
@@ -68,7 +68,7 @@ function isLine(text: string): boolean {
 }
 
 /** Reduces text from a web page to one line that is valid in a record, truncating it if necessary. */
-export function previewLine(words: string): string {
+export function linkPreviewLine(words: string): string {
   const clean = words
     .replaceAll(/\s+/g, ' ')
     .replaceAll(new RegExp(CONTROL_OR_BIDI, 'gu'), '')

@@ -49,7 +49,7 @@ import {
   decodeLearner,
   type LearnerStatement,
 } from './learner.ts';
-import type { AddedPreview } from './link-preview.ts';
+import type { AddedLinkPreview } from './link-preview.ts';
 import {
   type AddedOption,
   type Closing,
@@ -141,7 +141,7 @@ export type Payload =
   | ({ readonly kind: 'edit' } & Edit)
   | ({ readonly kind: 'reaction' } & Reaction)
   /** A preview for a link in an earlier message, if both have the same author. */
-  | ({ readonly kind: 'link-preview' } & AddedPreview)
+  | ({ readonly kind: 'link-preview' } & AddedLinkPreview)
   /** Stands in for the picture of an earlier message, if both have the same author. */
   | ({ readonly kind: 'reduced-picture' } & ReducedPicture)
   | ({ readonly kind: 'pick' } & OptionPick)

@@ -1,6 +1,6 @@
 /** Fuzzes the HTML head parser of link previews. The result must fit a record, or there is no preview. */
 import { readHead } from '../../../main/link-preview/open-graph.ts';
-import { isLinkPreview, previewLine } from '../../../shared/record/link-preview.ts';
+import { isLinkPreview, linkPreviewLine } from '../../../shared/record/link-preview.ts';
 import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 
@@ -41,7 +41,7 @@ async function checkPage(parts: FuzzInput): Promise<void> {
   }
   const address = new URL('https://a.example/');
   const head = await readHead({ address, type: 'text/html', body: body() });
-  const [title, site] = [previewLine(head.title), previewLine(head.site)];
+  const [title, site] = [linkPreviewLine(head.title), linkPreviewLine(head.site)];
   const preview = { address: address.href, title, site, picture: new Uint8Array(0) };
   assertInvariant(title === '' || isLinkPreview(preview), 'no record can have what the page says');
 }

@@ -8,7 +8,7 @@ import {
   denyNavigation,
   denyNetwork,
   denyWebviews,
-  isPreviewWanted,
+  isLinkPreviewWanted,
   limitPermissions,
   openExternalLink,
   PAGE_URL,
@@ -220,10 +220,10 @@ test('a confirmation replaces the click, with one dialog at a time', async () =>
 test('each link preview needs its own click or confirmation', async () => {
   confineRenderer(contents, PAGE_URL, log);
   click();
-  expect(await isPreviewWanted('https://one.example/', contents)).toBe(true);
-  expect(await isPreviewWanted('https://two.example/', contents)).toBe(false);
+  expect(await isLinkPreviewWanted('https://one.example/', contents)).toBe(true);
+  expect(await isLinkPreviewWanted('https://two.example/', contents)).toBe(false);
   asked.answers.push(1);
-  expect(await isPreviewWanted('https://three.example/', contents)).toBe(true);
+  expect(await isLinkPreviewWanted('https://three.example/', contents)).toBe(true);
   expect(asked.links).toEqual(['https://two.example/', 'https://three.example/']);
 });
 

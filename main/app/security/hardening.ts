@@ -276,7 +276,7 @@ export async function openExternalLink(
 }
 
 /** Whether the user wants a link preview fetched. Each call consumes a user click, or asks. */
-export async function isPreviewWanted(address: string, page: WebContents): Promise<boolean> {
+export async function isLinkPreviewWanted(address: string, page: WebContents): Promise<boolean> {
   const detail = truncateToLength(address, SHOWN_LETTERS);
   return takeClick(page) || confirm({ ...t.links.asking, detail });
 }

@@ -74,7 +74,7 @@ const SUMMARY_DEBOUNCE_MS = 3_000;
 /** How long a device that is not in use waits for another one to read a message, milliseconds. */
 const HOLD_MS = 10_000;
 /** Longest part of a message that is shown, UTF-16 units. */
-const PREVIEW_LENGTH = 200;
+const NOTIFICATION_PREVIEW_LENGTH = 200;
 
 /** One instance serves all groups. */
 export class Notifier {
@@ -255,7 +255,9 @@ export class Notifier {
     if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
     const { previews } = this.#options.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
-    const words = bidiIsolate(plainOwnText(truncateToLength(text, PREVIEW_LENGTH)).trim());
+    const words = bidiIsolate(
+      plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),
+    );
     return { title, body: author === '' ? words : `${sanitizeLine(author)}: ${words}` };
   }
 }

@@ -38,7 +38,7 @@ export const LAST_BODIES = [EDIT, LINK_PREVIEW]
 /** Edits stored per message; the oldest are dropped. */
 const VERSIONS_KEPT = 200;
 
-/** The record type of each change with a body, and how many are stored. Only the last preview or picture is shown. */
+/** The record type of each change with a body, and how many are stored. Only the last link preview or picture is shown. */
 const STORED = {
   edit: [EDIT, VERSIONS_KEPT],
   'link-preview': [LINK_PREVIEW, 1],

@@ -17,7 +17,7 @@ import { ADDED_LABELS } from './lists-table.ts';
 import {
   COLUMNS,
   keyBytes,
-  previewOf,
+  linkPreviewOf,
   type StoredRow,
   textOf,
   attachmentsInBody,
@@ -146,16 +146,16 @@ type TextRecord = [
   authorNumber: number,
   body: Uint8Array,
   edit: Uint8Array | null,
-  preview: Uint8Array | null,
+  linkPreviewBody: Uint8Array | null,
   addedLabels: string | null,
 ];
 
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(record: TextRecord): [Place, string, string, string] {
-  const [place, author, body, edit, preview, labels] = record;
+  const [place, author, body, edit, linkPreviewBody, labels] = record;
   const [things, linkPreview] = [
     attachmentsInBody(body),
-    preview === null ? undefined : previewOf(preview),
+    linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody),
   ];
   const text = textOf(edit ?? body);
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);

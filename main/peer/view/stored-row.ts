@@ -163,7 +163,7 @@ export function attachmentsInBody(body: Uint8Array): Pick<Text, 'file' | 'list'>
 }
 
 /** The preview in a link-preview record. */
-export function previewOf(body: Uint8Array): LinkPreview | undefined {
+export function linkPreviewOf(body: Uint8Array): LinkPreview | undefined {
   const payload = payloadIn(body);
   return payload.kind === 'link-preview' ? payload.preview : undefined;
 }

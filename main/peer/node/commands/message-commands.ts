@@ -34,7 +34,7 @@ import {
   isOneEmoji,
   type Text,
 } from '../../../../shared/record/contents.ts';
-import { type AddedPreview, isLinkPreview } from '../../../../shared/record/link-preview.ts';
+import { type AddedLinkPreview, isLinkPreview } from '../../../../shared/record/link-preview.ts';
 import { listProblem, type NewList } from '../../../../shared/record/list.ts';
 import {
   EDIT,
@@ -204,7 +204,7 @@ export class MessageCommands implements MessageHandlers {
       encodeEdit({ message, ...checked.value }),
       correlationId,
     );
-    this.#deps.additions.deleteOutdatedPreviews(message, text);
+    this.#deps.additions.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }
 
@@ -212,7 +212,7 @@ export class MessageCommands implements MessageHandlers {
    * Attaches a link preview to one of the user's messages. Refused without a
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
-  async addLinkPreview(added: AddedPreview, correlationId?: unknown): Promise<SendOutcome> {
+  async addLinkPreview(added: AddedLinkPreview, correlationId?: unknown): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
@@ -233,7 +233,7 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /**
-   * Deletes one of the user's messages with its edits, previews and added options. Once that is final, they are erased
+   * Deletes one of the user's messages with its edits, link previews and added options. Once that is final, they are erased
    * from every member's disk.
    */
   deleteMessage(

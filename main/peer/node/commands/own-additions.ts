@@ -143,7 +143,7 @@ export class OwnAdditions {
   }
 
   /** Deletes the link previews whose URLs are missing from the message's new text. */
-  deleteOutdatedPreviews(message: MessageId, text: string): void {
+  deleteOutdatedLinkPreviews(message: MessageId, text: string): void {
     for (const [id, address] of this.#additions.get(message) ?? []) {
       if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
       void this.#deps.outbox.send(DELETION, encodeDeletion(id));
