@@ -55,11 +55,11 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
     const name = plainName(member);
     const skeleton = skeletonOf(name);
     let place = (namesakes.get(skeleton) ?? 0) + 1;
-    const called = (): string => (place === 1 ? name : `${name} (${place})`);
-    while (taken.has(skeletonOf(called()))) place += 1;
+    const numbered = (): string => (place === 1 ? name : `${name} (${place})`);
+    while (taken.has(skeletonOf(numbered()))) place += 1;
     namesakes.set(skeleton, place);
-    taken.add(skeletonOf(called()));
-    made.set(member.key, called());
+    taken.add(skeletonOf(numbered()));
+    made.set(member.key, numbered());
   }
   for (const { key, person } of members) {
     if (person !== undefined) made.set(key, made.get(person) ?? '');
@@ -134,12 +134,12 @@ function mentionAt(text: string, from: number, names: readonly MentionCandidate[
     end += char.length;
     ends.set(plain.length, end);
   }
-  const called = names.filter((one) => plain.startsWith(one.plain) && ends.has(one.plain.length));
-  for (const { plain: wanted } of called) {
+  const matching = names.filter((one) => plain.startsWith(one.plain) && ends.has(one.plain.length));
+  for (const { plain: wanted } of matching) {
     const to = ends.get(wanted.length) ?? from;
     const name = text.slice(from, to);
     if (!endsAt(text, to) || encodeUtf8(name).length > MENTION_BYTES_MAX) continue;
-    const alike = called.filter((one) => one.plain === wanted);
+    const alike = matching.filter((one) => one.plain === wanted);
     const { who = null } = alike.find((one) => one.name === name) ?? alike[0] ?? {};
     return { name, who };
   }

@@ -139,7 +139,7 @@ export function parseSearch(typed: string): ParsedSearch {
     else if (meaning === 'from') from.push(text);
     else if (meaning === 'in') topics.push(text);
     else if (meaning === 'has' && text.toLowerCase() === 'link') hasLink = true;
-    else if (meaning === 'has') has.push(...kindCalled(text));
+    else if (meaning === 'has') has.push(...kindsNamed(text));
     else if (DAY.test(text)) days.set(meaning, text);
   }
   return {
@@ -153,7 +153,7 @@ export function parseSearch(typed: string): ParsedSearch {
   };
 }
 
-function kindCalled(name: string): readonly AttachmentKind[] {
+function kindsNamed(name: string): readonly AttachmentKind[] {
   const kind = KINDS[name.toLowerCase()];
   return kind === undefined ? [] : [kind];
 }

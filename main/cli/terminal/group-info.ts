@@ -36,7 +36,7 @@ async function pin(peer: Peer, argument: string, name: string): Promise<Lines> {
 
 async function listPins(peer: Peer): Promise<Lines> {
   const { description, members, pins = [] } = peer.status();
-  const called = (who: PersonKey): string =>
+  const nameOf = (who: PersonKey): string =>
     printable(displayNamesOf(members).get(who) ?? 'somebody');
   const lines = pins.map(async ({ by, message }) => {
     const found = await peer.history.find(message);
@@ -45,11 +45,11 @@ async function listPins(peer: Peer): Promise<Lines> {
     const first =
       payload?.kind === 'text' ? payload.text || (payload.file?.name ?? '') : '(not here yet)';
     const text = (await lastEditOf(peer, message)) ?? first;
-    return `-- ${number}pinned by ${called(by)}: ${printable(text)}`;
+    return `-- ${number}pinned by ${nameOf(by)}: ${printable(text)}`;
   });
   return [
     ...(description
-      ? [`-- described by ${called(description.by)}: ${printable(description.text)}`]
+      ? [`-- described by ${nameOf(description.by)}: ${printable(description.text)}`]
       : []),
     ...(pins.length === 0 ? ['-- nothing is pinned'] : await Promise.all(lines)),
   ];

@@ -32,11 +32,11 @@ const ABOUT_TOPIC = ['/topic', '/topics', '/rename-topic', '/close-topic', '/reo
 
 export class TerminalListsAndTopics {
   /** Returns a person's display name. */
-  readonly #called: (who: PersonKey) => string;
+  readonly #nameOf: (who: PersonKey) => string;
   #topic: TopicRef | undefined;
 
-  constructor(called: (who: PersonKey) => string) {
-    this.#called = called;
+  constructor(nameOf: (who: PersonKey) => string) {
+    this.#nameOf = nameOf;
   }
 
   /** The topic that the user's messages are sent to. */
@@ -55,7 +55,7 @@ export class TerminalListsAndTopics {
 
   /** The lines printed below a list's question: each option with the people who picked it. */
   linesOf(list: List): readonly string[] {
-    return resultLines(list, this.#called).map((line) => `    ${printable(line)}`);
+    return resultLines(list, this.#nameOf).map((line) => `    ${printable(line)}`);
   }
 
   #sendList({ messages }: Peer, look: ListStyle, argument: string): Promise<SendOutcome> {

@@ -43,10 +43,10 @@ export function peerLines(status: PeerStatus): readonly string[] {
  * through {@link printable}.
  */
 export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<PeerKey, string> {
-  const called = displayNamesOf(members);
+  const displayNames = displayNamesOf(members);
   return new Map(
     members.map((member) => {
-      const number = called.get(member.key)?.slice(plainName(member).length) ?? '';
+      const number = displayNames.get(member.key)?.slice(plainName(member).length) ?? '';
       return [member.key, `${member.name}${number}`];
     }),
   );

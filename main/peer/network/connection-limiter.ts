@@ -57,13 +57,13 @@ class SourceState {
   }
 
   /** Recent attempts, accepted or not, with exponential decay. */
-  lately(now: number): number {
+  recentAttempts(now: number): number {
     this.#calls *= Math.exp((this.#at - now) / ATTEMPT_DECAY_MS);
     this.#at = now;
     return this.#calls;
   }
 
-  called(count: number): void {
+  countAttempts(count: number): void {
     this.#calls += count;
   }
 }
@@ -94,8 +94,8 @@ export class ConnectionLimiter {
     const place = this.#placeOf(isKnown ? address : sourceNameOf(address), now);
     const kept = isKnown
       ? 0
-      : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, place.lately(now));
-    place.called(1);
+      : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, place.recentAttempts(now));
+    place.countAttempts(1);
     // The source's bucket first, so that one source cannot empty the shared one.
     if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
     if (place.here >= this.#limits.atOncePerSource) this.#sendAway(place);
@@ -126,7 +126,7 @@ export class ConnectionLimiter {
       UNAUTHENTICATED_TOKENS_MAX,
       Math.floor(bytes / UNAUTHENTICATED_BYTES_PER_TOKEN),
     );
-    place.called(calls);
+    place.countAttempts(calls);
     this.#bucket.drain(calls);
   }
 

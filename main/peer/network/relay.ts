@@ -85,7 +85,7 @@ export class Relay {
   lost(through: PeerId): void {
     for (const end of this.#ends.values()) if (end.through === through) end.stream.destroy();
     this.#callers.delete(through);
-    for (const called of this.#callers.values()) called.delete(through);
+    for (const byCallee of this.#callers.values()) byCallee.delete(through);
   }
 
   #dial(to: PeerId, through: PeerId): Promise<Channel | null> {
@@ -162,10 +162,10 @@ export class Relay {
 
   #mayCall(from: PeerId, to: PeerId): boolean {
     const now = performance.now();
-    const called = this.#callers.get(from) ?? new Map<PeerId, TokenBucket>();
-    this.#callers.set(from, called);
-    const bucket = called.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_A_SECOND, now);
-    called.set(to, bucket);
+    const byCallee = this.#callers.get(from) ?? new Map<PeerId, TokenBucket>();
+    this.#callers.set(from, byCallee);
+    const bucket = byCallee.get(to) ?? TokenBucket.perSecond(RELAY_CALLS_A_SECOND, now);
+    byCallee.set(to, bucket);
     return bucket.tryTake(1, now);
   }
 }
