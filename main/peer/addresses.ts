@@ -80,13 +80,14 @@ export function advertisedAddress(listening: Address, machine: readonly string[]
   const { host, port } = listening;
   if (!isEveryInterface(host)) return formatAddress(listening);
   const hosts = machine.length === 0 ? ['127.0.0.1'] : machine;
-  let told = '';
+  let advertised = '';
   for (const each of hosts) {
-    const longer = told + (told === '' ? '' : ',') + formatAddress({ host: each, port });
+    const longer =
+      advertised + (advertised === '' ? '' : ',') + formatAddress({ host: each, port });
     if (longer.length > ADDRESS_BYTES_MAX) break;
-    told = longer;
+    advertised = longer;
   }
-  return told;
+  return advertised;
 }
 
 /** The pseudo-address of the peer with this DHT key. */

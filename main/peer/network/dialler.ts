@@ -210,8 +210,8 @@ export class Dialler {
     return this.#overrides.get(id)?.[0] ?? null;
   }
 
-  #addressesOf(id: PeerId, told: readonly Address[]): readonly Address[] {
-    return this.#overrides.get(id) ?? told;
+  #addressesOf(id: PeerId, advertised: readonly Address[]): readonly Address[] {
+    return this.#overrides.get(id) ?? advertised;
   }
 
   *#rows(): Iterable<DialState> {

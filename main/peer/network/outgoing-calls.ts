@@ -271,15 +271,15 @@ export class OutboundConnections {
   #redialAddress(peer: ConnectedPeer, connection: Connection): Address | null {
     const override = this.#dialler.overrideOf(peer.id);
     if (override !== null) return override;
-    const told = parseAddressList(
+    const advertised = parseAddressList(
       connection.side === 'dialler' ? connection.address : peer.address,
     );
     // The peer is in another network: here its private address belongs to another machine.
     if (connection.route().kind !== 'direct') {
-      return told.find((address) => dhtKeyOf(address) !== null) ?? null;
+      return advertised.find((address) => dhtKeyOf(address) !== null) ?? null;
     }
     const from = parseAddressList(connection.address)[0]?.host;
-    return told.find((address) => address.host === from) ?? told[0] ?? null;
+    return advertised.find((address) => address.host === from) ?? advertised[0] ?? null;
   }
 }
 

@@ -11,8 +11,11 @@ export class TopicViewFilter {
   readonly #topic: TopicId;
   readonly #rowsMax: number;
   /** The state at the last emitted change; null before the first. */
-  #told: { readonly view: ViewDatabase; readonly places: Place; readonly shifts: number } | null =
-    null;
+  #emitted: {
+    readonly view: ViewDatabase;
+    readonly places: Place;
+    readonly shifts: number;
+  } | null = null;
 
   /** `rowsMax`: rows per emitted change. */
   constructor(topic: TopicId, rowsMax: number) {
@@ -22,12 +25,12 @@ export class TopicViewFilter {
 
   /** The change since the last call. `changed`: the places of modified older rows, in the whole conversation. */
   changeOf(view: ViewDatabase, changed: readonly Place[]): TopicChange {
-    const [topic, told] = [this.#topic, this.#told];
+    const [topic, emitted] = [this.#topic, this.#emitted];
     const [places, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
-    this.#told = { view, places, shifts };
-    const isFresh = told?.view !== view;
-    const isShifted = !isFresh && told.shifts !== shifts;
-    const known = isFresh || isShifted ? 0 : told.places;
+    this.#emitted = { view, places, shifts };
+    const isFresh = emitted?.view !== view;
+    const isShifted = !isFresh && emitted.shifts !== shifts;
+    const known = isFresh || isShifted ? 0 : emitted.places;
     const from = Math.max(known, places - this.#rowsMax) + 1;
     const old = changed
       .filter((place) => view.rows(place, 1)[0]?.topic === topic)

@@ -45,12 +45,14 @@ export function decodeDnsMessage(bytes: Uint8Array): DnsMessage | null {
   const reader = new ByteReader(bytes);
   reader.u16();
   const isResponse = reader.u16() >= 0x8000;
-  const asked = reader.u16();
-  const told = reader.u16() + reader.u16() + reader.u16();
-  if (asked + told > PARTS_MAX) return null;
-  const questions = listOf(reader.count(asked, QUESTION_BYTES_MIN), () => readQuestion(reader));
+  const questionCount = reader.u16();
+  const recordCount = reader.u16() + reader.u16() + reader.u16();
+  if (questionCount + recordCount > PARTS_MAX) return null;
+  const questions = listOf(reader.count(questionCount, QUESTION_BYTES_MIN), () =>
+    readQuestion(reader),
+  );
   const records = isResponse
-    ? listOf(reader.count(told, RECORD_BYTES_MIN), () => readRecord(reader))
+    ? listOf(reader.count(recordCount, RECORD_BYTES_MIN), () => readRecord(reader))
     : [];
   return reader.error === null ? { questions, records } : null;
 }

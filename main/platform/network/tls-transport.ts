@@ -76,16 +76,16 @@ class TlsTransport {
     const listening = await listener.listen(at);
     if (!listening.ok) return listening;
     const place = { host: at.host, port: listening.value };
-    const told = (): string =>
+    const currentAddress = (): string =>
       advertisedAddress(
         place,
         advertisedHosts().filter((each) => listener.accepts(each)),
       );
     this.#unwatch = watchNetwork((hosts) => {
-      owner.moved(told());
+      owner.moved(currentAddress());
       this.#moved(hosts);
     });
-    return ok({ ...place, address: told() });
+    return ok({ ...place, address: currentAddress() });
   }
 
   /**

@@ -48,7 +48,7 @@ export class FrameReader {
   /** Reads and frames since this reader last yielded to the event loop. */
   #work = 0;
   #lastReadAt = 0;
-  #bytesToldAt = -Infinity;
+  #activityReportedAt = -Infinity;
 
   constructor(stream: ByteStream, owner: FrameReaderOwner) {
     this.#stream = stream;
@@ -85,8 +85,8 @@ export class FrameReader {
     if (this.#isOver()) return;
     const now = performance.now();
     this.#lastReadAt = now;
-    if (this.#state === 'up' && now - this.#bytesToldAt >= ACTIVITY_REPORT_MS) {
-      this.#bytesToldAt = now;
+    if (this.#state === 'up' && now - this.#activityReportedAt >= ACTIVITY_REPORT_MS) {
+      this.#activityReportedAt = now;
       this.#owner.bytes();
     }
     this.#decoder.push(chunk);
