@@ -201,8 +201,8 @@ export class Dialler {
   isLast(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const isLastWay = addresses.some(isFar) || !this.#far.has(id);
-    return isLastWay && (attempts + 1) % addresses.length === 0;
+    const triesAllRoutes = addresses.some(isFar) || !this.#far.has(id);
+    return triesAllRoutes && (attempts + 1) % addresses.length === 0;
   }
 
   /** The first override address of a peer; null if it has none. */

@@ -106,7 +106,7 @@ export class Relay {
   }
 
   #take(through: PeerId, call: Call, part: RelaySegment): void {
-    const own = otherWay(call);
+    const own = reversed(call);
     const end = this.#ends.get(nameOf(through, own));
     if (end !== undefined) end.stream.receive(part);
     else if (part.kind === 'call' && call.isCaller) this.#answer(through, own);
@@ -156,7 +156,7 @@ export class Relay {
     if (this.#owner.hasRoom(call.peer) && isWelcome()) {
       this.#owner.send(call.peer, relayFrame(FRAME.passed, { ...call, peer: from }, part));
     } else if (part.kind !== 'cut') {
-      this.#owner.send(from, relayFrame(FRAME.passed, otherWay(call), { kind: 'cut' }));
+      this.#owner.send(from, relayFrame(FRAME.passed, reversed(call), { kind: 'cut' }));
     }
   }
 
@@ -171,7 +171,7 @@ export class Relay {
 }
 
 /** The same call as the other end sends it. */
-function otherWay(call: Call): Call {
+function reversed(call: Call): Call {
   return { ...call, isCaller: !call.isCaller };
 }
 

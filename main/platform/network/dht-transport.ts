@@ -76,7 +76,7 @@ class DhtTransport {
         // The two relayed peers detect a broken stream themselves.
         relay.accept(stream, { id: stream.remotePublicKey }).on('error', () => undefined);
       } else {
-        forgetLostWay(dht, stream, stream.remotePublicKey);
+        forgetLostRoute(dht, stream, stream.remotePublicKey);
         this.#accept(stream, owner);
       }
     });
@@ -128,7 +128,7 @@ class DhtTransport {
       keyPair: keyPairOf(this.#place),
       relayThrough: relays.length === 0 ? null : relays,
     });
-    forgetLostWay(dht, stream, Buffer.from(key, 'hex'));
+    forgetLostRoute(dht, stream, Buffer.from(key, 'hex'));
     this.#dialling.add(stream);
     return new Promise((resolve) => {
       const timer = setTimeout(() => stream.destroy(), PUNCH_MS);
@@ -152,11 +152,11 @@ class DhtTransport {
     const binding = hmac(stream.handshakeHash, Buffer.from('lockstep binding'));
     const duplex = new DhtStream(stream);
     duplex.on('error', () => undefined);
-    return { stream: duplex, binding, address, route: () => this.#wayOf(stream) };
+    return { stream: duplex, binding, address, route: () => this.#routeOf(stream) };
   }
 
   /** A stream is relayed if its packets go to a relay's address, unless that relay is the remote peer itself. */
-  #wayOf({ rawStream, remotePublicKey }: Stream): Route {
+  #routeOf({ rawStream, remotePublicKey }: Stream): Route {
     for (const [relay, key] of this.#relays) {
       const isThere =
         relay.rawStream?.remoteHost === rawStream?.remoteHost &&
@@ -261,7 +261,7 @@ function isSafeAgain({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean 
  * Drops the library's cached route when a stream closes abnormally: the route may be dead, and retrying it would take
  * four seconds.
  */
-function forgetLostWay({ _socketPool: pool }: HyperDHT, stream: Stream, key: Uint8Array): void {
+function forgetLostRoute({ _socketPool: pool }: HyperDHT, stream: Stream, key: Uint8Array): void {
   let isEnded = false;
   stream.once('end', () => (isEnded = true));
   stream.once('close', () => {
