@@ -278,10 +278,12 @@ export class GroupSession implements GroupHandlers {
     return this.opener.reopen();
   }
 
-  async setInviteReach({ friends }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
-    const opened = await this.#openTo(friends);
+  async setInviteReach({
+    friends: reach,
+  }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
+    const opened = await this.#openTo(reach);
     if (opened.ok) {
-      this.#options.store.setInviteReach(this.ref, friends);
+      this.#options.store.setInviteReach(this.ref, reach);
       this.#options.changed();
     }
     return opened;
@@ -305,14 +307,14 @@ export class GroupSession implements GroupHandlers {
     if (all !== stored) this.#storeTurnedAway(all);
   }
 
-  /** Makes the peer reachable from where the friends are (local network or internet), and keeps existing routes. */
-  #openTo(friends: InviteReach): Promise<Result<null, FormError>> {
+  /** Makes the peer reachable from the local network or the internet, and keeps existing routes. */
+  #openTo(reach: InviteReach): Promise<Result<null, FormError>> {
     const isUnreachable =
-      friends === 'elsewhere'
+      reach === 'elsewhere'
         ? this.#status?.anywhere === 'off'
         : this.phase.kind === 'open' && isLoopbackHost(this.phase.self);
     if (!isUnreachable) return Promise.resolve(ok(null));
-    return friends === 'elsewhere' ? this.reachAnywhere({ isOn: true }) : this.listenEverywhere();
+    return reach === 'elsewhere' ? this.reachAnywhere({ isOn: true }) : this.listenEverywhere();
   }
 
   listenEverywhere(): Promise<Result<null, FormError>> {

@@ -174,8 +174,8 @@ export class SettingsStore {
   }
 
   /** Stores where a group's invitees are. */
-  setInviteReach(ref: GroupRef, friends: InviteReach): void {
-    this.updateGroupNow(ref, { friends });
+  setInviteReach(ref: GroupRef, reach: InviteReach): void {
+    this.updateGroupNow(ref, { friends: reach });
   }
 
   saveSettings(settings: Settings): void {
