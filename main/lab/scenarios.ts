@@ -244,8 +244,8 @@ export class Scenarios {
     const { isUp, members } = this.#host;
     const highest = this.#highest();
     return members().every((id) => {
-      const standing = this.#statuses.get(id);
-      return isUp(id) && standing?.established === true && standing.leader === highest;
+      const status = this.#statuses.get(id);
+      return isUp(id) && status?.established === true && status.leader === highest;
     });
   }
 

@@ -160,11 +160,11 @@ export class TraceCollector {
   }
 
   /** Infers the activity of untraced peers from a traced peer's status. */
-  #inferUntraced(standing: TracedStatus): void {
+  #inferUntraced(status: TracedStatus): void {
     for (const { id, key, name } of this.#members.values()) {
       if (this.#watched.has(id)) continue;
-      const doing = inferActivity(id, standing);
-      const isShown = doing !== 'gone' || standing.voters.includes(id) || this.#inferred.has(id);
+      const doing = inferActivity(id, status);
+      const isShown = doing !== 'gone' || status.voters.includes(id) || this.#inferred.has(id);
       if (!isShown || this.#inferred.get(id) === doing) continue;
       this.#inferred.set(id, doing);
       this.#listener({ kind: 'seems', at: this.#at, peer: id, key, name, doing });
@@ -172,8 +172,8 @@ export class TraceCollector {
   }
 }
 
-function inferActivity(id: PeerId, standing: TracedStatus): InferredActivity {
-  const { leader, established, connected, suspects } = standing;
+function inferActivity(id: PeerId, status: TracedStatus): InferredActivity {
+  const { leader, established, connected, suspects } = status;
   if (!connected.includes(id) || suspects.includes(id)) return 'gone';
   if (leader === id) return established ? 'leads' : 'leads-for-now';
   return leader === null ? 'seeks' : 'follows';

@@ -243,7 +243,7 @@ export class Narrator {
         break;
       }
       case 'stands':
-        this.#tellStanding(fact, before);
+        this.#tellStatus(fact, before);
         break;
       default:
         break;
@@ -290,7 +290,7 @@ export class Narrator {
   #tellFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
     if (before === undefined || (before.doing !== 'leads' && !this.#followsStranger(before)))
       return;
-    const { log, standing } = before;
+    const { log, status } = before;
     const isLeader = before.doing === 'leads';
     const cells = snapshotEntriesBetween(
       log,
@@ -304,7 +304,7 @@ export class Narrator {
     }
     const messages = messagesIn(cells);
     if (messages.length === 0) return;
-    const voters = isLeader ? (standing?.voters ?? []) : [];
+    const voters = isLeader ? (status?.voters ?? []) : [];
     const holders = voters.filter(
       (id) => (id === peer ? log.stored : (this.#stored.get(`${id} ${peer}`) ?? 0)) >= seq,
     );
@@ -316,42 +316,42 @@ export class Narrator {
   }
 
   /** Whether the peer follows an untraced leader, whose actions are narrated from its followers' events. */
-  #followsStranger({ standing }: PeerSnapshot): boolean {
-    return standing !== null && standing.leader !== null && !this.#isWatched(standing.leader);
+  #followsStranger({ status }: PeerSnapshot): boolean {
+    return status !== null && status.leader !== null && !this.#isWatched(status.leader);
   }
 
-  #tellStanding(
-    { at, peer, standing }: Extract<TraceEvent, { kind: 'stands' }>,
+  #tellStatus(
+    { at, peer, standing: status }: Extract<TraceEvent, { kind: 'stands' }>,
     before: PeerSnapshot | undefined,
   ): void {
-    const was = before?.standing ?? null;
+    const was = before?.status ?? null;
     const known = was?.suspects ?? [];
-    for (const about of standing.suspects) {
+    for (const about of status.suspects) {
       if (!known.includes(about)) this.#tellSilence(at, peer, about);
     }
-    const { leader, established } = standing;
+    const { leader, established } = status;
     const isNews = leader !== was?.leader || established !== was.established;
     if (leader !== null && isNews && !this.#isWatched(leader)) {
       this.#add({ at, kind: 'followed', peer, leader, established });
     }
     // The peer was not traced before its first status, so this is no change.
-    if (standing.role !== 'leader' || was === null) return;
+    if (status.role !== 'leader' || was === null) return;
     const wasLeader = was.role === 'leader' && was.established;
-    if (standing.established && !wasLeader) {
+    if (status.established && !wasLeader) {
       const campaign = this.#campaigns.get(peer);
       const promisedBy = [...(campaign?.promises ?? [])];
-      const voters = standing.voters.length;
+      const voters = status.voters.length;
       // A sole voter needs no campaign.
       const isAgain = campaign === undefined && voters > 1;
       this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
       this.#campaigns.delete(peer);
-    } else if (!standing.established && (wasLeader || was.role !== 'leader')) {
-      this.#tellAlone(at, peer, standing, wasLeader);
+    } else if (!status.established && (wasLeader || was.role !== 'leader')) {
+      this.#tellAlone(at, peer, status, wasLeader);
     }
   }
 
-  #tellAlone(at: number, peer: PeerId, standing: TracedStatus, wasLeader: boolean): void {
-    const { voters, connected } = standing;
+  #tellAlone(at: number, peer: PeerId, status: TracedStatus, wasLeader: boolean): void {
+    const { voters, connected } = status;
     const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
     this.#add({
       at,

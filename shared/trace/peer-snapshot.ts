@@ -31,7 +31,7 @@ export interface TracedPendingMessage extends TracedMessage {
 export interface PeerSnapshot {
   readonly at: number;
   readonly doing: PeerActivity;
-  readonly standing: TracedStatus | null;
+  readonly status: TracedStatus | null;
   readonly log: LogSnapshot;
   readonly waiting: readonly TracedPendingMessage[];
   /** The peer's side of a network partition. */
@@ -42,7 +42,7 @@ export interface PeerSnapshot {
 export const EMPTY_PEER_SNAPSHOT: PeerSnapshot = {
   at: 0,
   doing: 'gone',
-  standing: null,
+  status: null,
   log: { cells: [], length: 0, stored: 0, final: 0, writes: [] },
   waiting: [],
   side: 0,
@@ -53,7 +53,7 @@ export function snapshotChanges(
   event: PeerTraceEvent,
   snapshot: PeerSnapshot,
 ): Partial<PeerSnapshot> {
-  const { log, waiting, standing } = snapshot;
+  const { log, waiting, status } = snapshot;
   switch (event.kind) {
     case 'begins':
       return beginning(event);
@@ -62,7 +62,7 @@ export function snapshotChanges(
     case 'freezes':
       return { doing: 'frozen' };
     case 'thaws':
-      return { doing: doingOf(standing) };
+      return { doing: doingOf(status) };
     case 'logs': {
       const next = append(event.after === null ? log : cut(log, event.after), event.cells);
       const write = { number: event.write, end: endOf(next) };
@@ -83,7 +83,7 @@ export function snapshotChanges(
       return { waiting: waiting.map((each) => (each.id === id ? { ...each, place } : each)) };
     }
     case 'stands':
-      return { standing: event.standing, doing: doingOf(event.standing) };
+      return { status: event.standing, doing: doingOf(event.standing) };
     case 'seems':
       return { doing: event.doing };
     default:
@@ -99,7 +99,7 @@ function beginning({
   const stored = log.at(-1)?.seq ?? 0;
   return {
     doing: 'seeks',
-    standing: null,
+    status: null,
     log: { cells: [...log], length: log.length, stored, final, writes: [] },
     waiting: waiting.map((words) => ({ ...words, place: null, write: null })),
   };
@@ -109,7 +109,7 @@ function beginning({
 function ending({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
   return {
     doing: 'gone',
-    standing: null,
+    status: null,
     log: cut(log, log.stored),
     waiting: waiting.filter(({ write }) => write === null),
   };
@@ -145,10 +145,10 @@ function idIn({ content }: TracedEntry): MessageId | null {
   return content.kind === 'message' ? content.message.id : null;
 }
 
-function doingOf(standing: TracedStatus | null): PeerActivity {
-  if (standing === null || standing.role === 'candidate') return 'seeks';
-  if (standing.role === 'follower') return 'follows';
-  return standing.established ? 'leads' : 'leads-for-now';
+function doingOf(status: TracedStatus | null): PeerActivity {
+  if (status === null || status.role === 'candidate') return 'seeks';
+  if (status.role === 'follower') return 'follows';
+  return status.established ? 'leads' : 'leads-for-now';
 }
 
 function endOf({ cells, length }: LogSnapshot): Seq {

@@ -189,7 +189,7 @@ export class TraceTimeline implements DiagramData {
       case 'coordinator': {
         isNews('leads', at);
         // A freshly started peer has no followers, and a receiver with an established leader ignores it.
-        const receiver = this.lane(to)?.looks.at(-1)?.standing;
+        const receiver = this.lane(to)?.looks.at(-1)?.status;
         return !content.established && receiver?.established === true;
       }
       case 'accept': {

@@ -178,7 +178,7 @@ function Peer(props: {
 }) {
   const { colour, lane, snapshot, nameOf, onPress, place, says, topic, width } = props;
   const doing = snapshot?.doing ?? 'gone';
-  const leader = snapshot?.standing?.leader ?? null;
+  const leader = snapshot?.status?.leader ?? null;
   const side =
     Math.abs(place.x - width / 2) < 20 ? 'middle' : place.x < width / 2 ? 'left' : 'right';
   return (

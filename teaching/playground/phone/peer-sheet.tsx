@@ -41,7 +41,7 @@ function PeerSheet(props: {
 }) {
   const { actions, isOpen, lane, snapshot, nameOf, onClose } = props;
   const draft = usePeerDraft(actions.proposal);
-  const leader = snapshot?.standing?.leader ?? null;
+  const leader = snapshot?.status?.leader ?? null;
   const doing = texts.doing(snapshot?.doing ?? 'gone', leader === null ? null : nameOf(leader));
   return (
     <BottomSheet title={`${lane.name} ${doing}`} isOpen={isOpen} onClose={onClose}>

@@ -47,7 +47,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   const { lane, snapshot, colour, nameOf, size, actions } = props;
   const draft = usePeerDraft(() => actions?.proposal() ?? '');
   const doing = snapshot?.doing ?? 'gone';
-  const leader = snapshot?.standing?.leader ?? null;
+  const leader = snapshot?.status?.leader ?? null;
   return (
     <div className="lane-head" data-size={size} data-doing={doing}>
       <div className="lane-who">
