@@ -116,7 +116,7 @@ test(
     const saved = () =>
       existsSync(file) ? timelineFromRecording(readFileSync(file, 'utf8')) : null;
     await expect.poll(() => saved()?.lanes.map(({ name }) => name)).toEqual(['Ada', 'Ben', 'Cleo']);
-    const leaders = saved()?.story.flatMap((each) => (each.kind === 'led' ? [each.peer] : []));
+    const leaders = saved()?.narrative.flatMap((each) => (each.kind === 'led' ? [each.peer] : []));
     expect(leaders?.slice(-2)).toEqual([3, 2]);
     await app.electron.evaluate(({ dialog }, filePath) => {
       dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [filePath] });

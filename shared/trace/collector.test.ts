@@ -61,7 +61,7 @@ test("a trace collected from real nodes matches the simulator's", () => {
   const simulated = new TraceTimeline();
   for (const fact of facts) simulated.see(fact);
   const picture = pictureOf([1, 2, 3], asToldBy([1, 2, 3], facts));
-  expect(picture.story).toEqual(simulated.story);
+  expect(picture.narrative).toEqual(simulated.narrative);
   expect(picture.lanes).toEqual(simulated.lanes);
   const ends = (of: TraceTimeline) =>
     of.frames.map(({ end }) => (end?.fate === 'arrived' ? end.at : null));
@@ -78,7 +78,7 @@ test('one traced node reveals the leader, the numbered messages and the commit i
     ...asToldBy([1], facts),
   ];
   const picture = pictureOf([1], told);
-  const texts = picture.story.flatMap((each) => {
+  const texts = picture.narrative.flatMap((each) => {
     if (each.kind === 'followed') return [`follows ${each.leader}`];
     if (each.kind !== 'numbered' && each.kind !== 'final') return [];
     return each.messages.map(({ text }) => `${each.kind} by ${each.peer}: ${text}`);
@@ -115,9 +115,9 @@ test("an untraced leader's actions are narrated once, though two peers observe t
     fact.kind === 'begins' ? [{ id: fact.peer, key: fact.key, name: fact.name }] : [],
   );
   const knows = { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) } as const;
-  const { story } = pictureOf([1, 2], [knows, ...asToldBy([1, 2], facts)]);
+  const { narrative } = pictureOf([1, 2], [knows, ...asToldBy([1, 2], facts)]);
   for (const kind of ['numbered', 'final'] as const) {
-    const told = story.flatMap((each) => (each.kind === kind ? each.messages : []));
+    const told = narrative.flatMap((each) => (each.kind === kind ? each.messages : []));
     expect(told.map(({ text }) => text)).toEqual(['hello', 'where is Cleo?']);
   }
 });

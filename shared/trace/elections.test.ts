@@ -13,8 +13,8 @@ test('an election lists its cause, its participants and the messages that it del
   play.runTo(3_000);
   play.act({ kind: 'start', host: 2 });
   play.runTo(6_000);
-  const { journeys, story } = picture;
-  const all = electionsIn({ story, journeys: journeys.all }, 6_000);
+  const { journeys, narrative } = picture;
+  const all = electionsIn({ narrative, journeys: journeys.all }, 6_000);
   const told = all.map(({ cause, from, stood, waited, winner }) => {
     return { why: cause?.kind, from, stood, winner, waited: waited.map(({ text }) => text) };
   });
@@ -23,18 +23,18 @@ test('an election lists its cause, its participants and the messages that it del
     { why: 'began', from: 3_000, stood: expect.arrayContaining([3]), winner: 3, waited: [] },
   ]);
   expect(all.at(-2)?.promisedBy).toEqual([1]);
-  expect(electionsIn({ story, journeys: journeys.all }, 3_000)).toHaveLength(all.length - 1);
+  expect(electionsIn({ narrative, journeys: journeys.all }, 3_000)).toHaveLength(all.length - 1);
 });
 
 test('a provisional leader that gains a quorum counts as one election', () => {
   const began = { at: 10, kind: 'began', peer: 3 } as const;
-  const story: readonly NarrativeItem[] = [
+  const narrative: readonly NarrativeItem[] = [
     began,
     { at: 10, kind: 'led-for-now', peer: 3, hears: 1, voters: 3, wasLeader: false },
     { at: 40, kind: 'stood', bids: [{ at: 40, peer: 3, asked: [1, 2] }] },
     { at: 60, kind: 'led', peer: 3, isAgain: false, promisedBy: [2], voters: 3 },
   ];
-  const [election, ...others] = electionsIn({ story, journeys: [] }, 100);
+  const [election, ...others] = electionsIn({ narrative, journeys: [] }, 100);
   expect(others).toEqual([]);
   expect(election).toMatchObject({ cause: began, from: 10, at: 60, stood: [3], established: true });
 });

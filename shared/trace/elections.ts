@@ -33,14 +33,14 @@ interface OpenElection {
 /** The elections as of the given time, oldest first. */
 export function electionsIn(
   {
-    story,
+    narrative,
     journeys,
-  }: { readonly story: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
+  }: { readonly narrative: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
   until: number,
 ): readonly TracedElection[] {
   const elections: TracedElection[] = [];
   let open = begin();
-  for (const item of story) {
+  for (const item of narrative) {
     if (item.at > until) break;
     take(open, item);
     const last = elections.at(-1);

@@ -151,7 +151,7 @@ const ONE_CAUSE_MS = 1_500;
 
 /** Builds the narrative incrementally from trace events. */
 export class Narrator {
-  readonly story: NarrativeItem[] = [];
+  readonly narrative: NarrativeItem[] = [];
   /** Incremented whenever an item is added or changed. */
   changes = 0;
   readonly #picture: DiagramData;
@@ -266,13 +266,13 @@ export class Narrator {
   }
 
   #add(happening: NarrativeItem): void {
-    this.story.push(happening);
+    this.narrative.push(happening);
     this.changes += 1;
   }
 
   /** Replaces an existing item, to merge a similar event into it. */
   #change(index: number, happening: NarrativeItem): void {
-    this.story[index] = happening;
+    this.narrative[index] = happening;
     this.changes += 1;
   }
 
@@ -366,9 +366,9 @@ export class Narrator {
   /** Merges losses of contact with one cause into one item. */
   #tellSilence(at: number, peer: PeerId, about: PeerId): void {
     const silence = { at, peer, about, isEnded: this.#ended.has(`${peer} ${about}`) };
-    const index = this.story.findLastIndex(({ kind }) => kind === 'silence');
-    const last = this.story[index];
-    const cause = this.story.findLastIndex(({ kind }) => kind === 'ended' || kind === 'split');
+    const index = this.narrative.findLastIndex(({ kind }) => kind === 'silence');
+    const last = this.narrative[index];
+    const cause = this.narrative.findLastIndex(({ kind }) => kind === 'ended' || kind === 'split');
     if (last?.kind === 'silence' && index > cause && at - last.at < ONE_CAUSE_MS) {
       this.#change(index, { ...last, silences: [...last.silences, silence] });
     } else this.#add({ at, kind: 'silence', silences: [silence] });
@@ -378,7 +378,7 @@ export class Narrator {
     if (content.kind === 'election') {
       this.#tellBid(at, from, to);
     } else if (content.kind === 'prepare') {
-      const last = this.story.at(-1);
+      const last = this.narrative.at(-1);
       if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
       const supporters = [...(this.#campaigns.get(from)?.supporters ?? [])];
       this.#add({ at, kind: 'prepared', peer: from, supporters });
@@ -386,25 +386,25 @@ export class Narrator {
   }
 
   #tellBid(at: number, peer: PeerId, to: PeerId): void {
-    const last = this.story.at(-1);
+    const last = this.narrative.at(-1);
     const bids = last?.kind === 'stood' ? last.bids : [];
     const bid = bids.at(-1);
     if (last?.kind === 'stood' && bid?.peer === peer && bid.at === at) {
       const longer = { ...bid, asked: [...bid.asked, to] };
-      this.#change(this.story.length - 1, { ...last, bids: [...bids.slice(0, -1), longer] });
+      this.#change(this.narrative.length - 1, { ...last, bids: [...bids.slice(0, -1), longer] });
       return;
     }
     this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
     const next = { at, peer, asked: [to] };
     if (last?.kind === 'stood' && this.#isCrowd) {
-      this.#change(this.story.length - 1, { ...last, bids: [...bids, next] });
+      this.#change(this.narrative.length - 1, { ...last, bids: [...bids, next] });
     } else this.#add({ at, kind: 'stood', bids: [next] });
   }
 
   #tellOutranked(at: number, peer: PeerId, by: PeerId): void {
-    const last = this.story.at(-1);
+    const last = this.narrative.at(-1);
     if (last?.kind === 'outranked' && last.by === by) {
-      this.#change(this.story.length - 1, { ...last, others: [...last.others, { at, peer }] });
+      this.#change(this.narrative.length - 1, { ...last, others: [...last.others, { at, peer }] });
     } else this.#add({ at, kind: 'outranked', by, others: [{ at, peer }] });
   }
 
@@ -415,8 +415,10 @@ export class Narrator {
 
   /** Merges consecutive refusals with the same reason. */
   #tellRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
-    const index = this.story.findLastIndex(({ kind }) => kind === 'refused' || kind === 'stood');
-    const last = this.story[index];
+    const index = this.narrative.findLastIndex(
+      ({ kind }) => kind === 'refused' || kind === 'stood',
+    );
+    const last = this.narrative[index];
     if (last?.kind === 'refused' && last.peer === peer && last.leader === leader) {
       this.#change(index, { ...last, by: [...last.by, by] });
     } else this.#add({ at, kind: 'refused', peer, by: [by], leader });

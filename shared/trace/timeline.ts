@@ -39,7 +39,7 @@ export class TraceTimeline implements DiagramData {
   readonly lanes: readonly Lane[] = [];
   /** In the order in which they were sent. */
   readonly frames: readonly TracedFrame[] = [];
-  readonly story: readonly NarrativeItem[];
+  readonly narrative: readonly NarrativeItem[];
   readonly journeys = new JourneyTracker(this);
   /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
   readonly judgements: readonly Timestamped<CheckerVerdict>[] = [];
@@ -61,7 +61,7 @@ export class TraceTimeline implements DiagramData {
 
   constructor() {
     this.#narrator = new Narrator(this);
-    this.story = this.#narrator.story;
+    this.narrative = this.#narrator.narrative;
   }
 
   readonly see = (event: TraceEvent): void => {

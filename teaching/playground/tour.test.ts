@@ -11,7 +11,7 @@ import { type LessonId, tour } from './tour.ts';
 function tryOut(
   id: LessonId,
   afterMs = 4_000,
-): { snapshots: (PeerSnapshot | undefined)[]; story: string } {
+): { snapshots: (PeerSnapshot | undefined)[]; narrative: string } {
   const session = new PlaygroundSession(lessonRun(id));
   for (const attempt of tour().find((lesson) => lesson.id === id)?.tries ?? []) {
     session.attempt(attempt);
@@ -22,7 +22,7 @@ function tryOut(
   const nameOf = (peer: number): string => timeline.lane(peer)?.name ?? '';
   return {
     snapshots: timeline.lanes.map((lane) => snapshotAt(lane, at)),
-    story: timeline.story
+    narrative: timeline.narrative
       .filter((happening) => happening.at >= run.since)
       .map((happening) => texts.tell(happening, nameOf))
       .join('\n'),
@@ -30,16 +30,16 @@ function tryOut(
 }
 
 test('bully: Ben leads, because he outranks Ada', () => {
-  const { snapshots, story } = tryOut('bully');
+  const { snapshots, narrative } = tryOut('bully');
   expect(snapshots.map((snapshot) => snapshot?.doing)).toEqual(['follows', 'leads', 'gone']);
-  expect(story).toContain('Ben has the higher number and tells Ada: no, I will.');
+  expect(narrative).toContain('Ben has the higher number and tells Ada: no, I will.');
 });
 
 test('back: Cleo fetches what it missed, then leads', () => {
-  const { snapshots, story } = tryOut('back');
+  const { snapshots, narrative } = tryOut('back');
   expect(snapshots.map((snapshot) => snapshot?.doing)).toEqual(['follows', 'follows', 'leads']);
-  expect(story.indexOf('what it missed')).toBeLessThan(story.indexOf('Cleo leads'));
-  expect(story).toContain('what it missed');
+  expect(narrative.indexOf('what it missed')).toBeLessThan(narrative.indexOf('Cleo leads'));
+  expect(narrative).toContain('what it missed');
 });
 
 test('sequencer: all logs have both messages in the same order', () => {
@@ -56,11 +56,11 @@ test('quorum: two of three make a message final, one does not', () => {
 });
 
 test('loss: without the copy for Ben the message is final, and Ben gets it with the next one', () => {
-  const { snapshots, story } = tryOut('loss');
+  const { snapshots, narrative } = tryOut('loss');
   expect(snapshots.map(finalTextsIn)).toEqual([['hello'], ['hello'], ['hello']]);
-  const final = story.indexOf('Ada and Cleo have stored #3.');
-  expect(final).toBeGreaterThan(story.indexOf('You take a message away: Ben never hears'));
-  expect(story.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
+  const final = narrative.indexOf('Ada and Cleo have stored #3.');
+  expect(final).toBeGreaterThan(narrative.indexOf('You take a message away: Ben never hears'));
+  expect(narrative.indexOf('Ben gets from Cleo what it missed')).toBeGreaterThan(final);
 });
 
 test('split: the side with three of five peers keeps committing', () => {

@@ -26,7 +26,7 @@ function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: numb
 /** Milliseconds from the start of the run until a leader is elected. */
 function electionMs(session: PlaygroundSession): number {
   const { timeline, run } = session.store.getState();
-  const led = timeline.story.find(({ at, kind }) => at > run.since && kind === 'led');
+  const led = timeline.narrative.find(({ at, kind }) => at > run.since && kind === 'led');
   return (led?.at ?? Infinity) - run.since;
 }
 
@@ -77,7 +77,7 @@ test("a minority leader's entry is truncated, and its message is renumbered", ()
   session.moveAcross(5);
   playFor(session, 2 * CALM_MS);
   const { timeline, at } = session.store.getState();
-  expect(timeline.story.some(({ kind }) => kind === 'withdrew')).toBe(true);
+  expect(timeline.narrative.some(({ kind }) => kind === 'withdrew')).toBe(true);
   for (const lane of timeline.lanes) {
     expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['from Ada', 'from Emil']);
   }
@@ -130,7 +130,7 @@ test('a follower’s message is final after three sequential frames', () => {
     true,
     true,
   ]);
-  const final = timeline.story.find(({ at, kind }) => kind === 'final' && at > (first ?? 0));
+  const final = timeline.narrative.find(({ at, kind }) => kind === 'final' && at > (first ?? 0));
   expect(final?.at).toBe(Math.min(...timeline.frames.flatMap(arrivalOfAck(first ?? 0))));
 });
 

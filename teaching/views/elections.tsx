@@ -23,7 +23,7 @@ export function ElectionsPanel(props: {
   const stop = lastStop(timeline, at);
   const elections = useMemo(
     () =>
-      electionsIn({ story: timeline.story, journeys: timeline.journeys.all }, stop)
+      electionsIn({ narrative: timeline.narrative, journeys: timeline.journeys.all }, stop)
         .filter((election) => election.at >= since)
         .slice(-SHOWN)
         .toReversed(),

@@ -10,7 +10,7 @@ import { useSize } from './use-size.ts';
 const SHOWN = 80;
 
 interface Props {
-  readonly story: readonly NarrativeItem[];
+  readonly narrative: readonly NarrativeItem[];
   readonly since: number;
   /** Time of the latest narrative item, which stays the same until the next one. */
   readonly at: number;
@@ -18,12 +18,18 @@ interface Props {
   readonly onGo: (at: number) => void;
 }
 
-export const NarrativePanel = memo(function Story({ story, since, at, nameOf, onGo }: Props) {
+export const NarrativePanel = memo(function NarrativePanel({
+  narrative,
+  since,
+  at,
+  nameOf,
+  onGo,
+}: Props) {
   const end = useRef<HTMLLIElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const { height } = useSize(list);
-  const first = partitionPoint(story, (each) => each.at >= since);
-  const last = partitionPoint(story, (each) => each.at > at);
+  const first = partitionPoint(narrative, (each) => each.at >= since);
+  const last = partitionPoint(narrative, (each) => each.at > at);
   const from = Math.max(first, last - SHOWN);
   useLayoutEffect(() => {
     // Chromium 156 returns a promise here, and an effect may return only its cleanup function.
@@ -33,7 +39,7 @@ export const NarrativePanel = memo(function Story({ story, since, at, nameOf, on
     <section className="story" aria-label={texts.story}>
       {last <= first && <p className="story-empty">{texts.storyEmpty}</p>}
       <ol ref={list} aria-live="polite">
-        {story.slice(from, last).map((happening, index) => (
+        {narrative.slice(from, last).map((happening, index) => (
           <li
             key={from + index}
             ref={from + index === last - 1 ? end : undefined}

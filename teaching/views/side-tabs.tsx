@@ -41,7 +41,7 @@ export function SideTabs(props: {
         ))}
       </Tabs.List>
       <Tabs.Panel className="side-panel" value="story">
-        <NarrativePanel {...seen} story={timeline.story} at={lastStop(timeline, at)} />
+        <NarrativePanel {...seen} narrative={timeline.narrative} at={lastStop(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
         <ElectionsPanel {...seen} />

@@ -95,9 +95,9 @@ function Question(props: { readonly question: string; readonly answer: string })
 function useHappened({ at, timeline, run }: PlaygroundState, nameOf: NameOf): ReactNode {
   const stop = lastStop(timeline, at);
   return useMemo(() => {
-    const { story } = timeline;
-    const end = partitionPoint(story, (each) => each.at > stop);
-    const recent = story
+    const { narrative } = timeline;
+    const end = partitionPoint(narrative, (each) => each.at > stop);
+    const recent = narrative
       .slice(Math.max(0, end - SENTENCES), end)
       .filter(({ at: when }) => when >= run.since);
     if (recent.length === 0) return null;

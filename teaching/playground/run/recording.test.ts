@@ -30,8 +30,8 @@ test('any simulator run can be recorded, parsed, drawn and narrated', () => {
       .filter((snapshot) => snapshot?.doing === 'leads')
       .map((snapshot) => snapshot?.log.final);
     expect(finals).toHaveLength(1);
-    const story = timeline.story.map((happening) => texts.tell(happening, String));
-    expect(story.every((sentence) => sentence !== '')).toBe(true);
+    const narrative = timeline.narrative.map((happening) => texts.tell(happening, String));
+    expect(narrative.every((sentence) => sentence !== '')).toBe(true);
   }
 });
 
@@ -51,7 +51,7 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
   for (const fact of facts) seen.see(fact);
   expect(replayed?.frames).toEqual(seen.frames);
   expect(replayed?.lanes).toEqual(seen.lanes);
-  expect(replayed?.story).toEqual(seen.story);
+  expect(replayed?.narrative).toEqual(seen.narrative);
 });
 
 test('a damaged recording is refused', () => {

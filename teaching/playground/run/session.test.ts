@@ -29,7 +29,7 @@ test('a link reproduces the run to the last frame', () => {
   const again = new PlaygroundSession(run, at).store.getState();
   expect(again.at).toBe(told.at);
   expect(again.timeline.frames).toEqual(told.timeline.frames);
-  expect(again.timeline.story).toEqual(told.timeline.story);
+  expect(again.timeline.narrative).toEqual(told.timeline.narrative);
 });
 
 test('an action resumes playback unless the user has paused', () => {
@@ -62,7 +62,7 @@ test('undoing an action in the past restores the timeline that it replaced', () 
   session.undo();
   const back = session.store.getState();
   expect([back.run, back.end]).toEqual([run, end]);
-  expect(back.timeline.story).toEqual(timeline.story);
+  expect(back.timeline.narrative).toEqual(timeline.narrative);
 });
 
 test('an invalid shared run is refused', () => {

@@ -18,11 +18,11 @@ export function LaneMarkers({
   readonly window: VisibleTimeRange;
 }) {
   const { letter, timeline, right, xOf, yOf, since, room, zoom } = scene;
-  const { story, lanes } = timeline;
+  const { narrative, lanes } = timeline;
   const marks = [];
-  const first = partitionPoint(story, (each) => each.at >= Math.max(window.from, since));
-  for (let i = first; i < story.length; i++) {
-    const happening = story[i] as NarrativeItem;
+  const first = partitionPoint(narrative, (each) => each.at >= Math.max(window.from, since));
+  for (let i = first; i < narrative.length; i++) {
+    const happening = narrative[i] as NarrativeItem;
     if (happening.at > window.to) break;
     const mark = markOf(happening);
     if (mark === null) continue;
