@@ -108,9 +108,9 @@ const builtSite = app.isPackaged
   ? siteUrlOf(app.getAppPath())
   : process.env['LOCKSTEP_SITE'] || null;
 /** How long the window waits for its first group before it shows the opening state, milliseconds. */
-const firstGroupTimeoutMs = 1_000;
+const FIRST_GROUP_TIMEOUT_MS = 1_000;
 /** Polling interval of the status on screen, milliseconds. */
-const statusPollMs = 1_000;
+const STATUS_POLL_MS = 1_000;
 
 let log: Logger = createLogger({ level: 'info' });
 let logFile: string | null = null;
@@ -365,13 +365,13 @@ function openGroups(
     accountName,
     download: () => site() ?? releases,
     isTile: line.tile !== null,
-    statusPolls: new SharedTimer(statusPollMs),
+    statusPolls: new SharedTimer(STATUS_POLL_MS),
     send: window.emit,
   });
   discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
-  windowSession.wait(withTimeout(firstStep, firstGroupTimeoutMs));
+  windowSession.wait(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
   return {
     manager,
     discovery,

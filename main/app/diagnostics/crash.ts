@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../peer/logger.ts';
 
 /** Exit code after a bug, distinct from the one for user errors. */
-const bugExitCode = 70;
+const BUG_EXIT_CODE = 70;
 
 /** Ends the app on any unexpected exception. Call first. */
 export function exitOnUncaughtErrors(log: () => Logger, logFile: () => string | null): void {
@@ -24,7 +24,7 @@ export function exitOnUncaughtErrors(log: () => Logger, logFile: () => string | 
       const { log, title, words } = t.failures.bug;
       dialog.showErrorBox(title, file === null ? words : `${words}\n\n${log(file)}`);
     } finally {
-      app.exit(bugExitCode);
+      app.exit(BUG_EXIT_CODE);
     }
   };
   process.on('uncaughtException', end);

@@ -10,7 +10,7 @@ import { createLogger, isLogLevel, LOG_LEVELS } from '../../platform/logger.ts';
 import type { Logger } from '../../peer/logger.ts';
 
 /** Size at which the log is rotated, bytes. Both files together stay below one megabyte. */
-const logBytesMax = 480 * 1024;
+const LOG_BYTES_MAX = 480 * 1024;
 
 /** Opens the log of a data root. An unknown `level` falls back to `info`, with a warning. */
 export function openLogFile(root: string, level: string): { log: Logger; file: string } {
@@ -31,7 +31,7 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
 export function rotatingFile(file: string, old: string): (line: string) => void {
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
-    if (size >= logBytesMax) {
+    if (size >= LOG_BYTES_MAX) {
       unlessImpossible(() => retryWhileBusySync(() => renameSync(file, old)));
       size = 0;
     }

@@ -5,7 +5,7 @@
 import { join, normalize, sep } from 'node:path';
 
 /** Longest link passed to the operating system, characters. */
-const linkLengthMax = 4096;
+const LINK_LENGTH_MAX = 4096;
 
 /**
  * A `mailto:` link is reduced to one plain address. Some mail programs attach files named in the query, and some
@@ -28,7 +28,7 @@ export function pageFile(folder: string, pathname: string): string | null {
 
 /** The canonical form of a link that may open outside the app; null for any other. */
 export function externalLink(text: string): string | null {
-  if (text.length > linkLengthMax || !URL.canParse(text)) return null;
+  if (text.length > LINK_LENGTH_MAX || !URL.canParse(text)) return null;
   const url = new URL(text);
   if (url.protocol === 'mailto:')
     return mailAddress.test(url.pathname) ? `mailto:${url.pathname}` : null;

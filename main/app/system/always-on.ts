@@ -28,7 +28,7 @@ interface SleepBlockerOptions {
 }
 
 /** Polling interval of the power source, milliseconds: not every system reports unplugging. */
-const askMs = 60_000;
+const ASK_MS = 60_000;
 
 /** Blocks system sleep, so that this peer stays available to its groups. */
 export class SleepBlocker {
@@ -46,7 +46,7 @@ export class SleepBlocker {
     const { blocker, isOnBattery, isWanted } = this.#options;
     const isOn = isWanted();
     if (isOn) {
-      this.#timer ??= setInterval(() => this.applySettings(), askMs);
+      this.#timer ??= setInterval(() => this.applySettings(), ASK_MS);
     } else if (this.#timer !== null) {
       clearInterval(this.#timer);
       this.#timer = null;

@@ -17,7 +17,7 @@ export interface PowerMonitor {
 /**
  * Interval of the check for user input after a `suspend` event, milliseconds. Input proves that the computer is awake.
  */
-const awakeCheckMs = 10_000;
+const AWAKE_CHECK_MS = 10_000;
 
 /**
  * Suspends the peers before each sleep and resumes them after it. `delaySleep` makes the system wait for the leave. The
@@ -46,8 +46,8 @@ export function leaveForSleep(
     clearInterval(awakeCheck);
     // Windows announces some sleeps that never happen, and then sends no `resume`.
     awakeCheck = setInterval(() => {
-      if (monitor.getSystemIdleTime() * 1_000 < awakeCheckMs) resume();
-    }, awakeCheckMs);
+      if (monitor.getSystemIdleTime() * 1_000 < AWAKE_CHECK_MS) resume();
+    }, AWAKE_CHECK_MS);
     const held = release;
     void suspendable.suspend().then(held);
   };

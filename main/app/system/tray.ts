@@ -18,10 +18,10 @@ export interface TrayOptions {
 }
 
 /** Timeout of the D-Bus query, milliseconds. */
-const answerMs = 1_000;
+const ANSWER_MS = 1_000;
 /** Delay between queries while the desktop is starting, milliseconds. */
-const retryMs = 1_000;
-const retries = 20;
+const RETRY_MS = 1_000;
+const RETRIES = 20;
 
 export class TrayIcon {
   readonly #options: TrayOptions;
@@ -54,9 +54,9 @@ export class TrayIcon {
 
   /** Retries `applySettings`, for a start at login, when the desktop's tray may not be up yet. */
   async untilShown(): Promise<boolean> {
-    for (let tries = 0; tries < retries && this.#options.isWanted(); tries += 1) {
+    for (let tries = 0; tries < RETRIES && this.#options.isWanted(); tries += 1) {
       if (await this.applySettings()) return true;
-      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
     return false;
   }
@@ -101,7 +101,7 @@ async function showsIcons(platform: NodeJS.Platform): Promise<boolean> {
     'string:IsStatusNotifierHostRegistered',
   ];
   try {
-    const answer = await promisify(execFile)('dbus-send', question, { timeout: answerMs });
+    const answer = await promisify(execFile)('dbus-send', question, { timeout: ANSWER_MS });
     return answer.stdout.includes('boolean true');
   } catch {
     return false;

@@ -3,8 +3,8 @@ import type { BrowserWindow } from 'electron';
 import type { Logger } from '../../peer/logger.ts';
 
 /** A renderer that crashes more often than this in a minute is not reloaded again. */
-const reloadsMax = 3;
-const reloadWindowMs = 60_000;
+const RELOADS_MAX = 3;
+const RELOAD_WINDOW_MS = 60_000;
 
 export function reloadAfterCrash(window: BrowserWindow, log: Logger): void {
   let crashes: number[] = [];
@@ -12,7 +12,7 @@ export function reloadAfterCrash(window: BrowserWindow, log: Logger): void {
     if (reason === 'clean-exit' || window.isDestroyed()) return;
     log.error('page-crashed', { reason });
     const now = Date.now();
-    crashes = [...crashes.filter((at) => now - at < reloadWindowMs), now];
-    if (crashes.length <= reloadsMax) window.webContents.reload();
+    crashes = [...crashes.filter((at) => now - at < RELOAD_WINDOW_MS), now];
+    if (crashes.length <= RELOADS_MAX) window.webContents.reload();
   });
 }

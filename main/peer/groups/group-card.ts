@@ -20,7 +20,7 @@ import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import type { GroupSettings } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
-const namedMax = 3;
+const NAMED_MAX = 3;
 
 export interface CardSource {
   readonly ref: GroupRef;
@@ -113,8 +113,8 @@ export function groupTitleOf(
   );
   const names = others.map(({ name }) => name);
   if (names.length === 0) return null;
-  if (names.length <= namedMax) return t.groups.ofPeople(names, 0);
-  return t.groups.ofPeople(names.slice(0, namedMax - 1), names.length - namedMax + 1);
+  if (names.length <= NAMED_MAX) return t.groups.ofPeople(names, 0);
+  return t.groups.ofPeople(names.slice(0, NAMED_MAX - 1), names.length - NAMED_MAX + 1);
 }
 
 /** A short description of the group's problem; null if it has none. */

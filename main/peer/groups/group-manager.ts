@@ -41,11 +41,11 @@ export interface GroupManagerOptions extends Omit<
 }
 
 /** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
-const opensAtOnce = 8;
+const OPENS_AT_ONCE = 8;
 /** A group that takes longer than this to open gives up its concurrency slot, milliseconds. */
-const openSlotMs = 2_000;
+const OPEN_SLOT_MS = 2_000;
 /** The longest wait for {@link GroupListener.beforeShutdown}, milliseconds. */
-const shutdownWaitMs = 1_000;
+const SHUTDOWN_WAIT_MS = 1_000;
 
 export class GroupManager {
   readonly #options: GroupManagerOptions;
@@ -128,7 +128,7 @@ export class GroupManager {
     const openNext = async (): Promise<void> => {
       for (const stored of waiting) await this.#openIdle(stored.ref, reopenParams(stored));
     };
-    await Promise.all(Array.from({ length: opensAtOnce }, openNext));
+    await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
     if (!this.#ended) await removeMarkedFolders(store.folder, log);
   }
@@ -136,7 +136,7 @@ export class GroupManager {
   async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const group = this.#listed.get(ref);
     if (!this.#ended && group?.opener.isIdle === true)
-      await withTimeout(group.opener.open(opening), openSlotMs);
+      await withTimeout(group.opener.open(opening), OPEN_SLOT_MS);
   }
 
   /**
@@ -232,7 +232,7 @@ export class GroupManager {
     this.#ended = true;
     this.#options.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
-    if (writing.length > 0) await withTimeout(Promise.all(writing), shutdownWaitMs);
+    if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
     await Promise.all(all.map((group) => group.opener.leave()));
   }

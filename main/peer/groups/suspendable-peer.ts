@@ -14,9 +14,9 @@ import { endsGroup } from './opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer, milliseconds. */
-const retryMs = 1_000;
+const RETRY_MS = 1_000;
 /** Failed attempts before the user sees a warning. The network is usually up sooner. */
-const quietTries = 10;
+const QUIET_TRIES = 10;
 
 /** Opens the peers of all groups, and suspends and resumes them together. */
 export class SuspendablePeers {
@@ -179,8 +179,8 @@ class SuspendablePeer implements PeerHandle {
         this.#deps.emit({ kind: 'error', error: opened.error });
         return;
       }
-      if (tries === quietTries) this.#deps.emit({ kind: 'error', error: notBackYet() });
-      await Promise.race([this.#suspension.over, pause(retryMs)]);
+      if (tries === QUIET_TRIES) this.#deps.emit({ kind: 'error', error: notBackYet() });
+      await Promise.race([this.#suspension.over, pause(RETRY_MS)]);
     }
   }
 

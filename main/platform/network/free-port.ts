@@ -7,7 +7,7 @@ import { bareHost, isEveryInterface } from '../../peer/addresses.ts';
 import { hasFirewallPrompt } from './firewall.ts';
 
 /** Ports that are tried before the system is asked for an ephemeral one. */
-const attemptsMax = 200;
+const ATTEMPTS_MAX = 200;
 
 /** The first free port at or above `from` on this host that is not in `except`. */
 export async function nextFreePort(
@@ -18,7 +18,7 @@ export async function nextFreePort(
 ): Promise<number> {
   // Listening on all interfaces would trigger a firewall prompt on some systems.
   const host = isEveryInterface(asked) && hasFirewallPrompt(platform) ? '127.0.0.1' : asked;
-  for (let port = from; port < Math.min(from + attemptsMax, 65_536); port += 1) {
+  for (let port = from; port < Math.min(from + ATTEMPTS_MAX, 65_536); port += 1) {
     if (!except.has(port) && (await canListen(host, port)) !== null) return port;
   }
   // For an unusable host any port will do: the node reports that with a better error.

@@ -3,7 +3,7 @@ import type { SharedTimer } from '../../network/shared-timer.ts';
 import { Alarm } from '../../clock.ts';
 
 /** Delay between new entries and the refresh, milliseconds. */
-const soonMs = 50;
+const SOON_MS = 50;
 
 export class StatusPoller {
   readonly #ticks: Pick<SharedTimer, 'add'>;
@@ -25,7 +25,7 @@ export class StatusPoller {
 
   /** Does nothing while the poller is stopped. */
   pollSoon(): void {
-    if (this.#unsubscribe !== null) this.#soon.within(soonMs);
+    if (this.#unsubscribe !== null) this.#soon.within(SOON_MS);
   }
 
   stop(): void {
