@@ -15,7 +15,7 @@ test('people who were turned away are stored at once, and shown until they are d
   const { manager, windowSession } = createGroupFixture(node.open, store);
   try {
     const profile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
-    await windowSession.startGroup({ ...profile, groupName: 'Lab' });
+    await windowSession.startScreen.startGroup({ ...profile, groupName: 'Lab' });
     const group = manager.get(windowSession.selected);
     const report = (...names: string[]) => {
       const turnedAway = names.map((name) => ({ invite: 'a', why: 'used', who: name, name }));
