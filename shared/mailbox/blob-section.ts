@@ -6,7 +6,7 @@
 import type { PeerKey, Seq } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { shortIdOf } from '../push/section.ts';
+import { readShortIds, shortIdOf, writeShortIds } from '../push/section.ts';
 import { readPartHashes, writePartHashes } from '../record/file-servers.ts';
 
 export const HAS_MAX = 512;
@@ -48,28 +48,17 @@ export function offerIdOf({ parts: [first = '0'] }: HistoryOffer): number {
   return shortIdOf(first);
 }
 
-function writeIds(w: ByteWriter, ids: readonly number[]): void {
-  w.u16(ids.length);
-  for (const id of ids) w.u32(id);
-}
-
-function readIds(r: ByteReader, max: number): readonly number[] {
-  const length = r.count(r.u16(), 4);
-  if (length > max) r.fail('too many items');
-  return Array.from({ length }, () => r.u32());
-}
-
 export function writeBlobSection(
   w: ByteWriter,
   { has, offer, triedOffer, wants }: BlobSection,
 ): void {
-  writeIds(w, has);
-  writeIds(w, wants);
+  writeShortIds(w, has);
+  writeShortIds(w, wants);
   w.u32(triedOffer);
   w.u8(Number(offer !== null));
   if (offer === null) return;
   const { by, hash, seq, signature } = offer.checkpoint;
-  writeIds(w, offer.to);
+  writeShortIds(w, offer.to);
   w.key(offer.key);
   writePartHashes(w, offer.parts);
   w.key(by);
@@ -79,12 +68,12 @@ export function writeBlobSection(
 
 export function readBlobSection(r: ByteReader): BlobSection {
   return {
-    has: readIds(r, HAS_MAX),
-    wants: readIds(r, WANTS_MAX),
+    has: readShortIds(r, HAS_MAX),
+    wants: readShortIds(r, WANTS_MAX),
     triedOffer: r.u32(),
     offer: r.flag()
       ? {
-          to: readIds(r, RECIPIENTS_MAX),
+          to: readShortIds(r, RECIPIENTS_MAX),
           key: r.key(),
           parts: readPartHashes(r, HISTORY_PARTS_MAX),
           checkpoint: { by: r.key(), seq: r.u53(), hash: r.key(), signature: r.key() + r.key() },

@@ -29,7 +29,13 @@ import {
   writePosition,
 } from '../protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { type PushSection, readPushSection, writePushSection } from '../push/section.ts';
+import {
+  type PushSection,
+  readPushSection,
+  readShortIds,
+  writePushSection,
+  writeShortIds,
+} from '../push/section.ts';
 import { type CheckpointRecord, encodeCheckpointRecord } from '../record/mailbox.ts';
 import { SIGNATURE_BYTES } from '../record/record.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
@@ -128,8 +134,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
   w.bytes(letter.group);
   writeMember(w, letter.sender);
   w.u53(letter.sentAt);
-  w.u16(letter.recipients.length);
-  for (const recipient of letter.recipients) w.u32(recipient);
+  writeShortIds(w, letter.recipients);
   writeReceipt(w, letter.receipt);
   writeOptional(w, letter.run, (run) => writeRun(w, run));
   const checkpoints = letter.checkpoints.slice(-CHECKPOINTS_MAX);
@@ -162,7 +167,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     group: r.bytes(GROUP_BYTES),
     sender: readMember(r),
     sentAt: r.u53(),
-    recipients: readList(r, r.u16(), RECIPIENTS_MAX, () => r.u32()),
+    recipients: readShortIds(r, RECIPIENTS_MAX),
     receipt: readReceipt(r),
     run: r.flag() ? readRun(r) : null,
     checkpoints: readList(r, r.u8(), CHECKPOINTS_MAX, readCheckpoint),

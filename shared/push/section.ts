@@ -53,6 +53,18 @@ export function shortIdOf(id: string): number {
   return Number.parseInt(id.slice(-8), 16);
 }
 
+/** A list of 32-bit ids, such as those of {@link shortIdOf}. */
+export function writeShortIds(w: ByteWriter, ids: readonly number[]): void {
+  w.u16(ids.length);
+  for (const id of ids) w.u32(id);
+}
+
+export function readShortIds(r: ByteReader, max = Infinity): readonly number[] {
+  const length = r.count(r.u16(), 4);
+  if (length > max) r.fail('too many items');
+  return Array.from({ length }, () => r.u32());
+}
+
 /** The first subscriptions that fit. */
 export function subscriptionsWithin(
   bytes: number,
@@ -102,22 +114,19 @@ export function readSubscriptions(r: ByteReader): readonly SignedSubscription[] 
 export function writePushSection(w: ByteWriter, section: PushSection): void {
   w.u8(Number(section.canRing));
   w.u53(section.at);
-  for (const ids of [section.claimed, section.released, section.rung, section.held]) {
-    w.u16(ids.length);
-    for (const id of ids) w.u32(id);
-  }
+  for (const ids of [section.claimed, section.released, section.rung, section.held])
+    writeShortIds(w, ids);
   writeSubscriptions(w, section.subscriptions);
 }
 
 export function readPushSection(r: ByteReader): PushSection {
-  const readIds = (): number[] => Array.from({ length: r.count(r.u16(), 4) }, () => r.u32());
   return {
     canRing: r.flag(),
     at: r.u53(),
-    claimed: readIds(),
-    released: readIds(),
-    rung: readIds(),
-    held: readIds(),
+    claimed: readShortIds(r),
+    released: readShortIds(r),
+    rung: readShortIds(r),
+    held: readShortIds(r),
     subscriptions: readSubscriptions(r),
   };
 }

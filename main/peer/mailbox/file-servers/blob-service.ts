@@ -11,6 +11,7 @@ import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { Alarm, wallNow } from '../../clock.ts';
+import type { SentFile } from '../../files/file-index.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { Identity } from '../../keys/identity.ts';
@@ -32,6 +33,8 @@ const BATCH_MS = 50;
 /** A photo that is on no server after this long gets a reduced picture, since its page may close soon. */
 const FIRST_COPY_MS = 3_000;
 const METERED_BYTES_MAX = 5 * 1024 * 1024;
+
+type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'>;
 
 export interface BlobServiceDeps
   extends
@@ -108,10 +111,14 @@ export class BlobService implements FileMailer {
     });
   }
 
-  get status(): Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'> {
+  get status(): BlobStatus {
+    return this.#statusWith(this.#files?.sender.recent ?? []);
+  }
+
+  #statusWith(recent: readonly SentFile[]): BlobStatus {
     const { fraction } = this.#historyLoader;
     return {
-      unposted: this.#files?.sender.unposted ?? 0,
+      unposted: this.#files?.sender.unpostedAmong(recent) ?? 0,
       ...(fraction !== null && { historyFraction: fraction }),
       ...((this.#running.length > 0 || this.hasNews) && { isTransferring: true }),
     };
@@ -256,25 +263,24 @@ export class BlobService implements FileMailer {
 
   #step(isFlushing: boolean): void {
     if (this.#isClosed || !this.#hasReadMail || this.#deps.roster.fileServerChoice === null) return;
-    this.#files?.sender.step();
+    const recent = this.#files?.sender.step() ?? [];
     this.#files?.loader.step();
     this.#historySender.step(isFlushing);
     this.#historyLoader.step();
     this.#uploader.step();
-    this.#reportFiles();
+    this.#reportFiles(recent);
     this.#alarm.within(HOUR_MS);
-    const status = JSON.stringify([this.status, this.hasNews, this.#had?.size]);
+    const status = JSON.stringify([this.#statusWith(recent), this.hasNews, this.#had?.size]);
     if (status !== this.#reportedStatus) this.#deps.onChange();
     this.#reportedStatus = status;
   }
 
   /** Tells the window of changed states, and the other members of files that have arrived. */
-  #reportFiles(): void {
+  #reportFiles(recent: readonly SentFile[]): void {
     if (this.#files === null) return;
-    const { local, sender } = this.#files;
-    const { recent } = sender;
-    const own = recent.filter(({ author }) => author === this.#context.self);
-    if (recent.some((one) => this.#had?.has(one.message) === false && !own.includes(one)))
+    const [{ local }, { self }] = [this.#files, this.#context];
+    const own = recent.filter(({ author }) => author === self);
+    if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
       this.#deps.state.machine.owe('due');
     this.#had = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);

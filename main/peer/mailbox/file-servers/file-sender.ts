@@ -46,14 +46,14 @@ export class FileSender {
 
   /** The recent files that this device has whole, the newest last. */
   get recent(): readonly SentFile[] {
-    return this.#heldAmong((file) => isRecent(file));
+    return this.#heldAmong(isRecent);
   }
 
-  /** The user's files that an absent device lacks, and that are on no server or still on their way. */
-  get unposted(): number {
+  /** Counts the user's files that an absent device lacks, and that are on no server or still on their way. */
+  unpostedAmong(recent: readonly SentFile[]): number {
     if (this.#deps.roster.fileServers.length === 0) return 0;
     const absent = this.#absent;
-    return this.recent.filter((file) => {
+    return recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
       // Once another person has it, a failed upload is no reason to stay open: every holder retries.
       if (this.#wasTried(file) && this.isDelivered(file)) return false;
@@ -89,12 +89,12 @@ export class FileSender {
     return { kind: 'uploading', fraction, copies, receivedBy, awaitedBy };
   }
 
-  /** Starts the uploads that are due, the smallest first. */
-  step(): void {
+  /** Starts the uploads that are due, the smallest first. Returns {@link recent}, which the same scan yields. */
+  step(): readonly SentFile[] {
     const { files, roster, self, state } = this.#deps;
     for (const message of files.index.deleted) this.#discard(message);
     const servers = roster.fileServers;
-    if (servers.length === 0) return;
+    if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
     for (const { member } of roster.others) {
       const { wantedAt: at, wants } = deviceIn(state.data.blobs, member.key);
@@ -103,15 +103,19 @@ export class FileSender {
     }
     const absent = this.#absent;
     const wantOf = ({ message }: SentFile): number => wantedAt.get(shortIdOf(message)) ?? 0;
-    const due = this.#heldAmong(
-      (file) =>
-        ![0, this.#uploadOf(file)?.servedWant].includes(wantOf(file)) ||
-        (isRecent(file) && this.#isCheckDue(file) && this.#isLacked(file, absent)),
-    ).filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
+    const isRequested = (file: SentFile): boolean =>
+      ![0, this.#uploadOf(file)?.servedWant].includes(wantOf(file));
+    const held = this.#heldAmong((file) => isRecent(file) || isRequested(file));
+    const due = held
+      .filter(
+        (file) => isRequested(file) || (this.#isCheckDue(file) && this.#isLacked(file, absent)),
+      )
+      .filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
     for (const file of due.toSorted((a, b) => a.size - b.size))
       this.jobs.offer(file.message, [...servers, wantOf(file)].join(), () =>
         this.#upload(file, wantOf(file)),
       );
+    return held.filter(isRecent);
   }
 
   /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
