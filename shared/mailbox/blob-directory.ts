@@ -11,16 +11,14 @@ import { retainableCopy } from './directory.ts';
 const POINTERS_MAX = 4;
 
 type Signed<Content> = Content & { readonly record: Message };
+type LazilyChecked = Signed<BlobPointer> & { isValid?: boolean };
 
 export class BlobDirectory {
   readonly #isSigned: IsSigned;
   #committed: Signed<FileServerChoice> | null = null;
   readonly #pending = new Map<MessageId, Signed<FileServerChoice>>();
-  /** Each member's newest pointer, by message. Signatures are checked on first use, which keeps the start quick. */
-  readonly #pointers = new Map<
-    MessageId,
-    Map<PeerKey, Signed<BlobPointer> & { isValid?: boolean }>
-  >();
+  /** Each member's newest pointer, by message. A first pointer's signature is checked on first use, which keeps the start quick. */
+  readonly #pointers = new Map<MessageId, Map<PeerKey, LazilyChecked>>();
 
   constructor(isSigned: IsSigned) {
     this.#isSigned = isSigned;
@@ -45,8 +43,9 @@ export class BlobDirectory {
     if (payload.kind === 'file-servers' && this.#isSigned(message)) {
       this.#pending.set(id, { ...payload, record });
     } else if (payload.kind === 'blob-pointer') {
-      if (!this.#pointers.has(payload.target)) this.#pointers.set(payload.target, new Map());
-      this.#pointers.get(payload.target)?.set(author, { ...payload, record });
+      const byAuthor = this.#pointers.get(payload.target) ?? new Map<PeerKey, LazilyChecked>();
+      if (byAuthor.has(author) && !this.#isSigned(message)) return;
+      this.#pointers.set(payload.target, byAuthor.set(author, { ...payload, record }));
     }
   }
 
@@ -63,7 +62,7 @@ export class BlobDirectory {
     return [...(this.#pointers.get(message)?.values() ?? [])]
       .reverse()
       .sort((a, b) => Number(b.record.author === first) - Number(a.record.author === first))
-      .slice(0, POINTERS_MAX)
-      .filter((one) => (one.isValid ??= this.#isSigned(one.record)));
+      .filter((one) => (one.isValid ??= this.#isSigned(one.record)))
+      .slice(0, POINTERS_MAX);
   }
 }
