@@ -1,6 +1,7 @@
 /** Download progress of an attachment, and the buttons to download, cancel and save it. */
 import { ArrowDownToLine, CloudOff, CloudUpload, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { SMALL_FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
@@ -8,9 +9,6 @@ import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-
-/** Pictures and voice messages up to this size are downloaded when their row is visible, bytes. */
-const AUTO_BYTES_MAX = 10 * 1024 * 1024;
 
 export interface AttachmentProps {
   readonly message: MessageId;
@@ -34,7 +32,8 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   useEffect(() => needFile(message), [message, needFile, phase]);
   const isMissing =
     state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
-  const comesAlone = (file.media === 'picture' || isVoice(file)) && file.size <= AUTO_BYTES_MAX;
+  const comesAlone =
+    (file.media === 'picture' || isVoice(file)) && file.size <= SMALL_FILE_BYTES_MAX;
   useEffect(() => {
     if (!isMissing || !comesAlone || hasAsked.current) return;
     hasAsked.current = true;

@@ -3,6 +3,7 @@
  * (docs/file-servers.md). It runs the senders and loaders, and reads and writes the letters' blob sections.
  */
 import { files as fileSystem } from '#platform/files';
+import { SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { type BlobSection, HAS_MAX } from '../../../../shared/mailbox/blob-section.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { HOUR_MS } from '../../../../shared/mailbox/state.ts';
@@ -32,7 +33,6 @@ import { withTimeout } from '../../with-timeout.ts';
 const BATCH_MS = 50;
 /** A photo that is on no server after this long gets a reduced picture, since its page may close soon. */
 const FIRST_COPY_MS = 3_000;
-const METERED_BYTES_MAX = 5 * 1024 * 1024;
 
 type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'>;
 
@@ -93,7 +93,7 @@ export class BlobService implements FileMailer {
       },
       isOwnDevice: (key) => group.isSelf(key),
       isClosed: () => this.#isClosed,
-      isTooCostly: (bytes) => bytes > METERED_BYTES_MAX && isMetered?.() === true,
+      isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.() === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
     };
     this.#uploader = new BlobUploader(this.#context);

@@ -1,7 +1,7 @@
 /** Files between members who are never online together. */
 import { randomBytes } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
+import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { finalAt, until, valueOf } from '../../node/testing/peers.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
@@ -101,13 +101,17 @@ test('a large file waits on a metered connection until it is asked for, and a la
   const [ada, ben] = await world.pairByMail();
   const huge = await leaveFile(ada, Buffer.alloc(MAILED_FILE_BYTES_MAX + 1));
   expect(countOf(world, 'PUT')).toBe(0);
-  const message = await leaveFile(ada, VIDEO);
+  const large = Buffer.alloc(SMALL_FILE_BYTES_MAX + 1);
+  const sender = await ada.startAndRead();
+  const [unasked, message] = [await sendFile(sender, VIDEO), await sendFile(sender, large)];
+  await quit(sender);
   ben.fileServers = { ...ben.fileServers, isMetered: () => true };
   const peer = await ben.start();
   await expectMail(peer, huge, { kind: 'too-large' });
   await expectMail(peer, message, { kind: 'metered' });
+  await expectFile(peer, unasked, VIDEO);
   peer.files.want(message, true);
-  await expectFile(peer, message, VIDEO);
+  await expectFile(peer, message, large);
 });
 
 test('only an admin chooses the servers, and switching the mailbox off withdraws them', async () => {
