@@ -117,7 +117,8 @@ function controlHandlersOf(
     status: () => peer.status(),
     invite: () => inviteForOne(peer, pages?.url ?? null),
     log: (from) => logBatchOf(peer, from),
-    probe: () => peer.mailbox.probe(),
+    probe: async () =>
+      (await Promise.all([peer.mailbox.probe(), peer.mailbox.probeFileServers()])).flat(),
   };
 }
 

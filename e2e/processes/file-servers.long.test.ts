@@ -147,13 +147,24 @@ test('a peer of 74bf3fa6 goes on by mail, gets the file over a connection, and e
   await expect.poll(() => servers.map(({ blobs }) => blobs.size)).toEqual([0, 0]);
 });
 
-test('check tells a file server that keeps files from one that drops them', async () => {
-  const [good, bad] = await twoServers();
+test('check tells a file server that keeps files from one that drops them, also among a group’s', async () => {
+  const { args, group, servers } = await setUp();
+  const [good, bad] = servers;
+  const ada = await group.startPeer(1, args);
+  await ada.statusWhere('the servers are in use', (status) => {
+    const mailbox = mailboxOf(status);
+    return mailbox?.state === 'on' && mailbox.fileServers?.length === 2;
+  });
   bad.habits.drops = true;
   const check = (...urls) => promisify(execFile)(process.execPath, [cliPath, 'check', ...urls]);
   expect((await check(`${good.url}/`)).stdout).toBe(`${good.url}: keeps what it is given\n`);
-  await expect(check(good.url, bad.url)).rejects.toMatchObject({
-    code: 1,
-    stdout: expect.stringContaining(`${bad.url}: accepts files, but does not keep them`),
-  });
+  const lines = `${good.url}: keeps what it is given\n${bad.url}: accepts files, but does not keep them`;
+  for (const what of [
+    [good.url, bad.url],
+    ['--data', group.dataOf(1)],
+  ])
+    await expect(check(...what)).rejects.toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining(lines),
+    });
 });

@@ -68,7 +68,7 @@ const PIN_MS = 3_600_000;
 const PIN_ANSWER_MS = 60_000;
 /** Timeout of other requests; a running peer answers at once. */
 const ANSWER_MS = 5_000;
-/** Timeout of a probe request: probing a relay takes up to 10 s. */
+/** Timeout of a probe request: probing a server takes up to 10 s. */
 const PROBE_ANSWER_MS = 15_000;
 /** Longest socket path that every OS accepts, in bytes. A longer path is reached through a symlink. */
 const SOCKET_PATH_MAX = 103;

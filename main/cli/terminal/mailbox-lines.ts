@@ -18,6 +18,7 @@ const FILE_SERVER_STATES: typeof STATES = {
   ...STATES,
   refusing: 'refuses sealed files',
   dropping: 'accepts files, but does not keep them',
+  forbidden: 'not contacted, because it is no public https:// address; --file-server URL allows it',
 };
 
 const REFUSALS: Readonly<Record<RelayRefusal, string>> = {

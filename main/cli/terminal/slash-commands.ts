@@ -174,8 +174,12 @@ export class SlashCommands {
 
   async #check(peer: Peer): Promise<Lines> {
     this.#print(`-- ${english.ways.testing}`);
-    const [findings, probes] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);
-    return asNotices([...findings.flatMap(findingLines), ...probes.map(probeLine)]);
+    const [findings, ...probes] = await Promise.all([
+      peer.diagnose(),
+      peer.mailbox.probe(),
+      peer.mailbox.probeFileServers(),
+    ]);
+    return asNotices([...findings.flatMap(findingLines), ...probes.flat().map(probeLine)]);
   }
 }
 

@@ -152,6 +152,15 @@ export class Mailbox {
     return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
   }
 
+  /** Like {@link probe}, for the group's file servers. */
+  async probeFileServers(): Promise<readonly RelayProbe[]> {
+    const urls = this.#service === null ? [] : this.#roster.fileServers;
+    if (urls.length === 0) return [];
+    const { probeFileServer } = await import('./file-servers/blossom-client.ts');
+    const allowed = this.#deps.options?.fileServers?.allowed ?? [];
+    return Promise.all(urls.map((url) => probeFileServer(url, allowed)));
+  }
+
   deliveries(): readonly MailDelivery[] {
     return this.#claims().deliveries;
   }

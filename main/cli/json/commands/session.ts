@@ -15,8 +15,16 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
     'come-along': forkCommand('follow'),
     status: fieldlessCommand(({ events, peer }) => events.status(peer.status())),
     check: fieldlessCommand(async ({ events, peer, correlationId }) => {
-      const [findings, relays] = await Promise.all([peer.diagnose(), peer.mailbox.probe()]);
-      events.reply('findings', { findings, ...(relays.length > 0 && { relays }) }, correlationId);
+      const [findings, relays, fileServers] = await Promise.all([
+        peer.diagnose(),
+        peer.mailbox.probe(),
+        peer.mailbox.probeFileServers(),
+      ]);
+      const probes = {
+        ...(relays.length > 0 && { relays }),
+        ...(fileServers.length > 0 && { fileServers }),
+      };
+      events.reply('findings', { findings, ...probes }, correlationId);
     }),
     history: jsonCommand(
       v.object({ from: v.optional(count, 1), limit: v.optional(count, HISTORY_LIMIT) }),

@@ -144,6 +144,7 @@ export const UNUSED_MAILBOX: Peer['mailbox'] = {
   stayOut: async () => {},
   deliveries: () => [],
   probe: async () => [],
+  probeFileServers: async () => [],
   flush: async () => {},
   postGreetings: () => {},
 };

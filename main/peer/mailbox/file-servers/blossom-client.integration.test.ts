@@ -27,6 +27,16 @@ test.each([
   expect(await probeFileServer(url, [url])).toEqual({ url, result });
 });
 
+test('a probe ends after ten seconds, as that of a relay does', async () => {
+  const { requests, url } = await serverWith({ stalls: true });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const probing = probeFileServer(url, [url]);
+  await vi.waitFor(() => expect(requests).toHaveLength(1), { interval: 1 });
+  vi.advanceTimersByTime(10_000);
+  expect(await probing).toEqual({ url, result: 'unreachable' });
+});
+
 test('a private address is contacted neither by a group’s choice nor by a redirect', async () => {
   const inner = await serverWith();
   for (const url of [inner.url, inner.url.replace('http', 'https')])

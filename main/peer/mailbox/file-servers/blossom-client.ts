@@ -24,6 +24,7 @@ const BYTES_PER_MS_MIN = 10;
 export const HEDGE_MS = 2_000;
 /** After a timeout the server is skipped for this long, so that not every file waits for it. */
 const COOLDOWN_MS = 30_000;
+const PROBE_MS = 10_000;
 
 type Failure = Exclude<RelayProbe['result'], 'keeps'>;
 
@@ -198,7 +199,9 @@ export async function probeFileServer(
     new Uint8Array(0),
   );
   const hash = await hashOfPart(part);
+  const deadline = setTimeout(() => client.close(), PROBE_MS);
   const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash));
   if (result === 'keeps') await client.delete(url, hash);
+  clearTimeout(deadline);
   return { url, result };
 }
