@@ -251,11 +251,10 @@ function titleOf(file: SoundPlayerProps['file']): string {
   return isVoice(file) ? t.voice.title : file.name;
 }
 
-/** The duration, and the position once playback has started. */
+/** The duration, which is never 0:00, and the position once playback has started. */
 function timeOf(at: number, length: number): string {
-  return at === 0
-    ? formatMediaDuration(length)
-    : `${formatMediaDuration(at)} / ${formatMediaDuration(length)}`;
+  const total = formatMediaDuration(Math.max(1, length));
+  return at === 0 ? total : `${formatMediaDuration(at)} / ${total}`;
 }
 
 function SeekBar(props: SoundPlayerProps & { readonly at: number }) {

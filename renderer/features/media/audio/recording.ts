@@ -3,6 +3,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { AttachmentMetadata } from '../../../store/files/file-metadata.ts';
 import { formatForName } from '../../../text/dates.ts';
+import { repairMp4 } from './repair-mp4.ts';
 import { drawWaveform } from './waveform.ts';
 
 interface Sound {
@@ -101,8 +102,9 @@ async function soundOf(recorder: MediaRecorder, type: string): Promise<Blob> {
   recorder.addEventListener('dataavailable', ({ data }) => parts.push(data));
   const stopped = new Promise((resolve) => recorder.addEventListener('stop', resolve));
   recorder.start();
+  const begin = performance.now();
   await stopped;
-  return new Blob(parts, { type });
+  return repairMp4(new Blob(parts, { type }), (performance.now() - begin) / 1_000);
 }
 
 function problemOf(error: unknown): MicrophoneProblem {
