@@ -1,8 +1,11 @@
 /** `Crypto` on node:crypto. */
 import {
+  createCipheriv,
+  createDecipheriv,
   createHmac,
   createPrivateKey,
   createPublicKey,
+  getCipherInfo,
   hash,
   randomFillSync,
   randomInt,
@@ -13,9 +16,11 @@ import {
   timingSafeEqual,
   verify,
 } from 'node:crypto';
-import type { Crypto, SigningKey } from '../peer/platform/crypto.ts';
+import type { Aead, Crypto, SigningKey } from '../peer/platform/crypto.ts';
 
 const DIGEST_BYTES = 32;
+const CHACHA = 'chacha20-poly1305';
+const TAG_BYTES = 16;
 /** DER around a raw Ed25519 private key (RFC 8410). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 /** DER around a raw Ed25519 public key (RFC 8410). */
@@ -31,6 +36,26 @@ function signingKey(seed: Uint8Array): SigningKey {
   };
 }
 
+function chacha20poly1305(key: Uint8Array, nonce: Uint8Array): Aead {
+  return {
+    encrypt(plaintext, output) {
+      const cipher = createCipheriv(CHACHA, key, nonce, { authTagLength: TAG_BYTES });
+      output.set(cipher.update(plaintext));
+      cipher.final();
+      output.set(cipher.getAuthTag(), plaintext.length);
+      return output;
+    },
+    decrypt(sealed, output) {
+      const cipher = createDecipheriv(CHACHA, key, nonce, { authTagLength: TAG_BYTES });
+      cipher.setAuthTag(sealed.subarray(-TAG_BYTES));
+      const plaintext = cipher.update(sealed.subarray(0, -TAG_BYTES));
+      cipher.final();
+      output.set(plaintext);
+      return output;
+    },
+  };
+}
+
 export const crypto: Crypto = {
   sha256(bytes, into = new Uint8Array(DIGEST_BYTES)) {
     // A string result takes a third of the time of a Buffer, which is allocated outside the heap.
@@ -40,6 +65,7 @@ export const crypto: Crypto = {
   },
   sha256Async: async (bytes) => new Uint8Array(await subtle.digest('SHA-256', bytes)),
   hmacSha256: (key, bytes) => new Uint8Array(createHmac('sha256', key).update(bytes).digest()),
+  chacha20poly1305: getCipherInfo(CHACHA) === undefined ? null : chacha20poly1305,
   signingKey,
   verify(publicKey, message, signature) {
     try {

@@ -15,6 +15,13 @@ export interface ScryptOptions {
   readonly length: number;
 }
 
+/** An AEAD with a key and a nonce. The tag follows the ciphertext, and `output` may begin where the input does. */
+export interface Aead {
+  readonly encrypt: (plaintext: Uint8Array, output: Uint8Array) => Uint8Array;
+  /** Throws if the tag is wrong, and then leaves `output` unchanged. */
+  readonly decrypt: (sealed: Uint8Array, output: Uint8Array) => Uint8Array;
+}
+
 /** Synchronous wherever the protocol's hot path needs it. Results never share memory with anything else. */
 export interface Crypto {
   /** Writes the digest into `into` if that is given, and returns it. */
@@ -22,6 +29,8 @@ export interface Crypto {
   /** For large inputs: it does not block the calling thread where the platform can avoid that. */
   readonly sha256Async: (bytes: Uint8Array) => Promise<Uint8Array>;
   readonly hmacSha256: (key: Uint8Array, bytes: Uint8Array) => Uint8Array;
+  /** The native cipher, which is several times as fast as one in JavaScript. Browsers and Electron have none. */
+  readonly chacha20poly1305: ((key: Uint8Array, nonce: Uint8Array) => Aead) | null;
   /** The Ed25519 key with this raw 32-byte seed. */
   readonly signingKey: (seed: Uint8Array) => SigningKey;
   /** Ed25519 by OpenSSL's rule (cofactorless). False for a malformed key or signature; never throws. */

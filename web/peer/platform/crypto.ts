@@ -49,6 +49,7 @@ export const crypto: Crypto = {
       ? new Uint8Array(await web.subtle.digest('SHA-256', bytes as Uint8Array<ArrayBuffer>))
       : sha256(bytes),
   hmacSha256: (key, bytes) => hmac(sha256, key, bytes),
+  chacha20poly1305: null,
   signingKey(seed) {
     const secret = new Uint8Array(seed);
     return {

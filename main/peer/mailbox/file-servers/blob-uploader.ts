@@ -6,6 +6,7 @@ import type { BlobState, UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { hashOfPart, HEDGE_MS } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
+import { withReadAhead } from './read-ahead.ts';
 
 /** While two uploads of a blob are under way, a spare server waits this long for their progress. */
 const SPARE_MS = 30_000;
@@ -67,11 +68,17 @@ export class BlobUploader {
     return copies > 0 && copies >= this.copiesNeeded;
   }
 
-  /** Copies a blob to one server. Each part is read back while the next one is sent. */
+  /** Copies a blob to one server. While a part is sent, the previous one is read back and the next one is sealed. */
   async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
     const { client, isClosed, state } = this.#context;
-    const confirm = async (index: number, isSent: boolean): Promise<boolean> => {
-      const result = isSent ? await client.readBack(server, upload.parts[index] ?? '') : 'keeps';
+    const sealedPart = withReadAhead(source.partCount, async (index) => {
+      const part = await source.sealedPart(index);
+      if (part !== null) upload.parts[index] ??= await hashOfPart(part);
+      return part;
+    });
+    const confirm = async (index: number, sent: Uint8Array | 'present'): Promise<boolean> => {
+      const hash = upload.parts[index] ?? '';
+      const result = sent === 'present' ? 'keeps' : await client.readBack(server, hash, sent);
       if (result !== 'keeps' || isClosed()) return false;
       upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
       state.changed();
@@ -80,22 +87,22 @@ export class BlobUploader {
     };
     let confirmed = Promise.resolve(true);
     for (let index = 0; index < source.partCount; index++) {
-      const outcome = await this.#sendPart(server, index, upload, source);
+      const outcome = await this.#sendPart(server, index, upload, { ...source, sealedPart });
       if (!(await confirmed) || outcome === 'failed') return false;
-      confirmed = confirm(index, outcome === 'sent');
+      confirmed = confirm(index, outcome);
     }
     return confirmed;
   }
 
+  /** Resolves with the part if it has been sent. */
   async #sendPart(
     server: string,
     index: number,
     upload: UploadState,
     source: BlobSource,
-  ): Promise<'failed' | 'present' | 'sent'> {
+  ): Promise<Uint8Array | 'failed' | 'present'> {
     const { client, isClosed, roster, state } = this.#context;
     let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
-    if (part) upload.parts[index] = await hashOfPart(part);
     const hash = upload.parts[index];
     if (hash === undefined || !roster.fileServers.includes(server)) return 'failed';
     const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
@@ -108,7 +115,7 @@ export class BlobUploader {
     if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
     state.changed();
     part ??= await source.sealedPart(index);
-    return part !== null && (await client.upload(server, hash, part)) === null ? 'sent' : 'failed';
+    return part !== null && (await client.upload(server, hash, part)) === null ? part : 'failed';
   }
 
   /** Queues the deletion of a blob whose upload has ended. */

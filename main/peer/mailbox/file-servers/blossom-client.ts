@@ -59,7 +59,7 @@ export class BlossomClient {
     const ask = async (server: string): Promise<void> => {
       const start = monotonicNow();
       if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
-      const answer = await this.#get(server, hash, () => pieces++);
+      const answer = await this.#getVerified(server, hash, () => pieces++);
       this.#downloadMs.set(server, typeof answer === 'string' ? Infinity : monotonicNow() - start);
       answers.push(answer);
       running.delete(server);
@@ -91,9 +91,10 @@ export class BlossomClient {
     return null;
   }
 
-  async readBack(server: string, hash: string): Promise<RelayProbe['result']> {
+  async readBack(server: string, hash: string, part: Uint8Array): Promise<RelayProbe['result']> {
     const served = await this.#get(server, hash);
-    return typeof served === 'string' ? served : 'keeps';
+    if (served === null) return 'unreachable';
+    return crypto.timingSafeEqual(served, part) ? 'keeps' : 'dropping';
   }
 
   /** Resolves with whether the server has answered for good. It may keep the part all the same. */
@@ -107,10 +108,20 @@ export class BlossomClient {
     for (const request of this.#running) request.abort();
   }
 
-  async #get(server: string, hash: string, onData?: () => void): Promise<Uint8Array | Failure> {
+  async #getVerified(
+    server: string,
+    hash: string,
+    onData: () => void,
+  ): Promise<Uint8Array | Failure> {
+    const served = await this.#get(server, hash, onData);
+    if (served === null) return 'unreachable';
+    return (await hashOfPart(served)) === hash ? served : 'dropping';
+  }
+
+  /** The unverified body; null if the server does not answer. */
+  async #get(server: string, hash: string, onData?: () => void): Promise<Uint8Array | null> {
     const answer = await this.#request(server, hash, { method: 'GET', headers: {} }, onData);
-    if (typeof answer === 'string' || isTransient(answer.status)) return 'unreachable';
-    return (await hashOfPart(answer.body)) === hash ? answer.body : 'dropping';
+    return typeof answer === 'string' || isTransient(answer.status) ? null : answer.body;
   }
 
   /** Sends a signed request. After a refusal, which may be due to a wrong clock, it retries with the server's time, or a wide margin where a page can't see that. */
@@ -200,7 +211,7 @@ export async function probeFileServer(
   );
   const hash = await hashOfPart(part);
   const deadline = setTimeout(() => client.close(), PROBE_MS);
-  const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash));
+  const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash, part));
   if (result === 'keeps') await client.delete(url, hash);
   clearTimeout(deadline);
   return { url, result };

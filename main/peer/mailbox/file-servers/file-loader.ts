@@ -8,6 +8,7 @@ import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { JobPool } from './job-pool.ts';
+import { withReadAhead } from './read-ahead.ts';
 import { fileKeyOf, openPart } from './sealed-blob.ts';
 
 /** One file may be in many messages, each with its own blob. */
@@ -114,9 +115,12 @@ export class FileLoader {
     const { digest, size } = file;
     const isStopped = (): boolean => isClosed() || !files.exchange.isWanted(digest);
     if (parts.length !== fileChunkCount(size)) return 'gone';
-    for (const [index, hash] of parts.entries()) {
+    const download = withReadAhead(parts.length, (index) =>
+      client.download(roster.fileServers, parts[index] ?? ''),
+    );
+    for (const index of parts.keys()) {
       if (files.blobs.holding(digest)?.hasChunk(index) === true) continue;
-      const part = await client.download(roster.fileServers, hash);
+      const part = await download(index);
       if (isStopped()) return 'stopped';
       if (typeof part === 'string') return part === 'unreachable' ? part : 'gone';
       const content = openPart(

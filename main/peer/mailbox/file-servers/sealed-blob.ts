@@ -9,12 +9,14 @@
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { crypto } from '#platform/crypto';
 import { assert } from '../../../../shared/assert.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
+import type { Aead } from '../../platform/crypto.ts';
 
 /** The version fixes part size and padding. Any change of the format needs a new label, or nonces would repeat. */
 const FILE_KEY_LABEL = 'lockstep file blob 1';
@@ -44,11 +46,11 @@ export function fileKeyOf({
   return hkdf(sha256, salt, bytesOfHex(digest), info, BLOB_KEY_BYTES);
 }
 
-function nonceOf({ index, isLast }: PartPosition): Uint8Array {
+function cipherOf(key: Uint8Array, { index, isLast }: PartPosition): Aead {
   const nonce = new Uint8Array(12);
   new DataView(nonce.buffer).setUint32(7, index);
   nonce[11] = Number(isLast);
-  return nonce;
+  return (crypto.chacha20poly1305 ?? chacha20poly1305)(key, nonce);
 }
 
 export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8Array): Uint8Array {
@@ -58,7 +60,7 @@ export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8
   const part = new Uint8Array(size + HEADROOM_BYTES);
   new DataView(part.buffer).setUint32(0, content.length);
   part.set(content, LENGTH_BYTES);
-  return chacha20poly1305(key, nonceOf(position)).encrypt(part.subarray(0, -TAG_BYTES), part);
+  return cipherOf(key, position).encrypt(part.subarray(0, -TAG_BYTES), part);
 }
 
 /** Decrypts in place. Null unless the part was sealed with this key for this position. */
@@ -68,9 +70,7 @@ export function openPart(
   part: Uint8Array,
 ): Uint8Array | null {
   try {
-    const r = new ByteReader(
-      chacha20poly1305(key, nonceOf(position)).decrypt(part, part.subarray(0, -TAG_BYTES)),
-    );
+    const r = new ByteReader(cipherOf(key, position).decrypt(part, part.subarray(0, -TAG_BYTES)));
     const content = r.bytes(r.u32());
     return r.error === null ? content : null;
   } catch {
