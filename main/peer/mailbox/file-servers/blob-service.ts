@@ -278,7 +278,7 @@ export class BlobService implements FileMailer {
   /** Tells the window of changed states, and the other members of files that have arrived. */
   #reportFiles(recent: readonly SentFile[]): void {
     if (this.#files === null) return;
-    const [{ local }, { self }] = [this.#files, this.#context];
+    const [{ local, sender }, { self }] = [this.#files, this.#context];
     const own = recent.filter(({ author }) => author === self);
     if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
       this.#deps.state.machine.owe('due');
