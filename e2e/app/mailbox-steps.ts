@@ -41,7 +41,7 @@ export async function foundWithMailbox(world: MailWorld) {
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();
   await ada.saveScreenshots('mailbox-where');
   await ada.page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
-  await ada.page.getByText(t.mailbox.invite.anyTime).waitFor();
+  await ada.page.getByText(t.mailbox.invite.anyTime, { exact: true }).waitFor();
   await ada.saveScreenshots('mailbox-invite');
   const link = await ada.page.getByLabel(t.invite.link, { exact: true }).inputValue();
   return { ada, link };

@@ -91,7 +91,7 @@ test.runIf(hasInterface)('a phone on the site connects to it by WebRTC', async (
   const launcher = new AppLauncher();
   onTestFinished(() => launcher.close());
   const site = await serveSite(launcher, []);
-  await page?.getByText(t.mailbox.invite.anyTime).waitFor();
+  await page?.getByText(t.mailbox.invite.anyTime, { exact: true }).waitFor();
   const link = await page?.getByLabel(t.invite.link, { exact: true }).inputValue();
   const phone = await joinOnSite(launcher, invitationPageUrl(site.url, link ?? ''));
   // Only a connection carries the whole picture.
