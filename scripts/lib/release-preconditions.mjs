@@ -28,7 +28,7 @@ export function releaseProblems({ changelog, env, version }) {
     Boolean(CLOUDFLARE_ACCOUNT_ID) &&
       env['HAS_CLOUDFLARE_API_TOKEN'] !== 'true' &&
       'CLOUDFLARE_ACCOUNT_ID is set, and the secret CLOUDFLARE_API_TOKEN is missing.',
-  ].filter((problem) => problem !== false);
+  ].filter((problem) => typeof problem === 'string');
 }
 
 /** @param {() => unknown} check */
