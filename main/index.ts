@@ -318,24 +318,12 @@ function openGroups(
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
-  const manager = new GroupManager({
-    openPeerHandle,
-    views,
-    store,
-    log,
-    notifier,
-    site,
-    forgetInvite,
-    relaySupply,
-  });
+  const common = { openPeerHandle, store, log, notifier, site };
+  const manager = new GroupManager({ ...common, views, forgetInvite, relaySupply });
   manager.subscribe(pages);
   const user = new UserState({
+    ...common,
     manager,
-    store,
-    openPeerHandle,
-    log,
-    site,
-    notifier,
     pages,
     kind: 'computer',
     defaultName: computerName(),

@@ -3,10 +3,9 @@ import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, groupCard, inviteView, status } from '../../testing/samples.ts';
+import { appView, groupCard, inviteView, keyOf, status } from '../../testing/samples.ts';
 
 const byMail = `${inviteView().link}&name=Choir&relay=a.example`;
 const onSite = `https://chat.example/join/#${byMail}`;
