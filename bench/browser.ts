@@ -1,138 +1,151 @@
 /**
- * `npx node bench/browser.ts` (after `npm run build`): the limits of the browser peer, in Chromium with a phone's size and the
- * page's processor throttled four times. It measures the first load, *Join* until the newest message is on screen at 160 ms
- * round trip, a reload, and the storage of a message. Chromium cannot throttle a worker, so the peer runs at full speed.
+ * `npx node bench/browser.ts`: the browser peer in Chromium, with a phone's size, 160 ms round trip and the page's processor
+ * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, and the
+ * storage of a message. Chromium cannot throttle a worker, so the peer runs at full speed.
  *
- * Options: --messages N.
+ * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only join or open.
  */
 import './set-up.ts';
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { fileURLToPath } from 'node:url';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
 import { freePort } from '../e2e/free-port.ts';
-import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
-import { openPeer } from '../main/peer/assembly/peer.ts';
-import { createLogger } from '../main/platform/logger.ts';
-import { PageHost } from '../main/platform/pages/page-host.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { must } from '../shared/assert.ts';
+import { lastOf } from '../e2e/long-history.ts';
+import { untilIdle } from '../e2e/usage.ts';
+import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { root } from '../scripts/lib/paths.mjs';
 import { t } from '../shared/i18n/texts.ts';
-import { payloadOf } from '../shared/record/payload.ts';
 import { english } from '../web/peer/i18n/en.ts';
+import { type DistantHost, openDistantHost } from './distant-host.ts';
+import { type Figures, inTurns, printHeading } from './in-turns.ts';
 
-const ROUND_TRIP_MS = 160;
 const LOAD_MAX_MS = 600_000;
 
-const { values } = readOptions({ options: { messages: { type: 'string', default: '100000' } } });
-const messages = wholeNumber('messages', values.messages);
-
-const launcher = new AppLauncher();
-const log = createLogger({ level: 'silent' });
-const port = await freePort();
-let downloaded = 0;
-
-function delay(from: Socket, to: Socket): void {
-  from.on('data', (bytes) => setTimeout(() => to.write(bytes), ROUND_TRIP_MS / 2));
-  from.on('close', () => setTimeout(() => to.destroy(), ROUND_TRIP_MS / 2));
-  from.on('error', () => from.destroy());
-}
-
-const proxy = createServer((browser) => {
-  const server = connect(port, '127.0.0.1').on('data', ({ length }) => (downloaded += length));
-  delay(browser, server);
-  delay(server, browser);
+const { values } = readOptions({
+  options: {
+    messages: { type: 'string', default: '100000' },
+    with: { type: 'string' },
+    pairs: { type: 'string', default: '3' },
+    only: { type: 'string' },
+  },
 });
-await once(proxy.listen(0, '127.0.0.1'), 'listening');
-const origin = `http://localhost:${(proxy.address() as AddressInfo).port}`;
-
-const folder = fileURLToPath(new URL('../dist/web', import.meta.url));
-const pages = new PageHost({ folder, publicOrigin: origin, log });
-await pages.start({ host: '127.0.0.1', port });
-const data = join(launcher.folder, 'ada');
-const store = await openHistory(data, messages);
-const last = lastOf(messages);
-const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
-await store.close();
-// The history's other voters don't exist: no new message would become final, and they are dialled at an unused port.
-const newest = payloadOf(
-  must(
-    tail.findLast(({ kind }) => kind === 'message'),
-    'a message',
-  ).body,
-);
-const newestText = must(newest?.kind === 'text' ? newest.text : null, 'a text');
-const unused = `127.0.0.1:${await freePort()}`;
-const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
-const inviteStore = {
-  put: () => Promise.resolve({ ok: true, value: null } as const),
-  newest: () => Promise.resolve([]),
-};
-const place = { id: 1, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null };
-const opened = await openPeer(
-  { ...place, name: null, dial, log, inviteStore, pages: pages.attach },
-  () => undefined,
-);
-if (!opened.ok) throw new Error(opened.error.message);
-const ada = opened.value;
-
-function report(what: string, value: number, unit: string, limit = ''): void {
-  console.log(`${what.padEnd(48)} ${value.toFixed(2).padStart(8)} ${unit}  ${limit}`);
+const messages = wholeNumber('messages', values.messages);
+const pairs = wholeNumber('pairs', values.pairs);
+const only = values.only === undefined ? null : oneOf('only', values.only, ['join', 'open']);
+if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'index.html'))) {
+  console.error('--with takes the folder of another checkout that is built.');
+  process.exit(2);
 }
 
-/** Runs in the page: the time from the next touch to the first frame with this text. A locator would add its polling interval. */
-function watchFor(text: string): { readonly ms: Promise<number> } {
-  let touchedAt = NaN;
-  addEventListener('touchstart', ({ timeStamp }) => (touchedAt = timeStamp), { once: true });
-  const ms = new Promise<number>((resolve) => {
+declare global {
+  /** Set by {@link watchFor}. */
+  var shownAfterMs: Promise<number>;
+}
+
+/**
+ * Runs in each new page: the time from its navigation, or from a touch, to the first frame with this text and a field to
+ * type in. A locator would add its polling interval.
+ */
+function watchFor(text: string): void {
+  let begun = 0;
+  addEventListener('touchstart', ({ timeStamp }) => (begun = timeStamp), { once: true });
+  globalThis.shownAfterMs = new Promise((done) => {
     const observer = new MutationObserver(() => {
       if (document.querySelector('[role=log]')?.textContent.includes(text) !== true) return;
+      if (document.querySelector('textarea:enabled') === null) return;
       observer.disconnect();
-      requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - touchedAt)));
+      requestAnimationFrame(() => setTimeout(() => done(performance.now() - begun)));
     });
-    observer.observe(document.body, { childList: true, subtree: true });
+    observer.observe(document, { childList: true, subtree: true });
   });
-  return { ms };
+}
+
+const launcher = new AppLauncher();
+const hosts: DistantHost[] = [];
+
+async function hostOf(checkout: string): Promise<DistantHost> {
+  const data = join(launcher.folder, `host-${hosts.length}`);
+  const host = await openDistantHost({ checkout, data, messages, port: await freePort() });
+  hosts.push(host);
+  return host;
+}
+
+/** Chromium throttles by spinning, so only the page that is being measured may be throttled. */
+async function throttled<T>({ app }: Phone, work: () => Promise<T>): Promise<T> {
+  const session = await app.page.context().newCDPSession(app.page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  const result = await work();
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+  return result;
+}
+
+async function joinAt(host: DistantHost): Promise<{ phone: Phone; figures: Figures }> {
+  const phone = await Phone.open(launcher, 'about:blank');
+  const { page } = phone.app;
+  page.setDefaultTimeout(LOAD_MAX_MS);
+  await page.addInitScript(watchFor, host.newestText);
+  const [link, before] = [await host.invite(), host.downloaded()];
+  return throttled(phone, async () => {
+    await page.goto(link);
+    await page.getByLabel(t.start.name).fill('Ben');
+    const kilobytes = (host.downloaded() - before) / 1_000;
+    await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
+    const ms = await page.evaluate(() => shownAfterMs);
+    return { phone, figures: { 'first load, kB': kilobytes, 'Join → newest on screen, ms': ms } };
+  });
+}
+
+async function loadHistory({ app }: Phone, { newestText }: DistantHost): Promise<Figures> {
+  if (lastOf(messages) > 100_000)
+    await app.page.getByRole('button', { name: english.longHistory.load }).click();
+  const begun = performance.now();
+  await app.conversation.locator('[data-seq]').filter({ hasText: newestText }).waitFor();
+  const seconds = (performance.now() - begun) / 1_000;
+  const { usage = 0 } = await app.page.evaluate(() => navigator.storage.estimate());
+  return { 'then the whole history, s': seconds, 'bytes for each message': usage / messages };
+}
+
+async function reopen(phone: Phone): Promise<Figures> {
+  const { page, pid } = phone.app;
+  // On a busy machine, a page may never look idle.
+  await Promise.race([untilIdle(pid), page.waitForTimeout(5_000)]);
+  return throttled(phone, async () => {
+    await page.reload({ waitUntil: 'commit' });
+    return { 'opening → newest on screen, ms': await page.evaluate(() => shownAfterMs) };
+  });
+}
+
+async function measure(host: DistantHost): Promise<void> {
+  const { phone, figures } = await joinAt(host);
+  const all = { ...figures, ...(await loadHistory(phone, host)), ...(await reopen(phone)) };
+  for (const [what, value] of Object.entries(all))
+    console.log(`${what.padEnd(48)} ${value.toFixed(1).padStart(8)}`);
+}
+
+async function compare(sides: readonly [DistantHost, DistantHost]): Promise<void> {
+  printHeading(pairs);
+  if (only !== 'open') {
+    await inTurns(sides, pairs, async (host) => {
+      const { phone, figures } = await joinAt(host);
+      await phone.app.kill();
+      return figures;
+    });
+  }
+  if (only === 'join') return;
+  const member = async (host: DistantHost): Promise<Phone> => {
+    const { phone } = await joinAt(host);
+    await loadHistory(phone, host);
+    return phone;
+  };
+  await inTurns(await Promise.all([member(sides[0]), member(sides[1])]), pairs, reopen);
 }
 
 try {
-  const invite = await ada.membership.makeInvite({ until: 0, uses: 1 });
-  if (!invite.ok) throw new Error(invite.error.message);
-  const phone = await Phone.open(launcher, 'about:blank');
-  const { conversation, page } = phone.app;
-  page.setDefaultTimeout(LOAD_MAX_MS);
-  const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  await page.goto(`${origin}/#${invite.value.link}`);
-  await page.getByLabel(t.start.name).fill('Ben');
-  report('first load', downloaded / 1e6, 'MB', 'at most 1.5');
-
-  const shownAfterMs = await page.evaluateHandle(watchFor, newestText);
-  await phone.tap(page.locator('form').getByRole('button', { name: t.start.invite.button }));
-  const shownMs = await shownAfterMs.evaluate(({ ms }) => ms);
-  report('Join until the newest message is shown', shownMs / 1_000, 's', 'at most 5');
-  await phone.app.saveScreenshots('browser-newest-first');
-
-  if (ada.status().commit > 100_000)
-    await page.getByRole('button', { name: english.longHistory.load }).click();
-  let begun = performance.now();
-  const seconds = (): number => (performance.now() - begun) / 1_000;
-  const final = conversation.locator('[data-seq]').filter({ hasText: newestText });
-  await final.waitFor();
-  report(`then until all ${messages} messages are loaded`, seconds(), 's');
-
-  begun = performance.now();
-  await page.reload();
-  await final.waitFor();
-  report('reload', seconds(), 's', 'at most 5');
-  const { usage = 0 } = await page.evaluate(() => navigator.storage.estimate());
-  report('storage for each message', usage / messages / 1_000, 'kB', 'at most 2');
+  if (values.with === undefined) await measure(await hostOf(root));
+  else await compare([await hostOf(resolve(values.with)), await hostOf(root)]);
 } finally {
   await launcher.close();
-  await ada.close();
-  await pages.close();
-  proxy.close();
+  for (const host of hosts) await host.close();
 }
