@@ -149,10 +149,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onAdded: (message) => dispatcher.applyDetached(message),
   });
   const history = new History({ core, detached, group, store });
+  const { holdCatchUp } = options;
   const network: PeerNetwork = new PeerNetwork({
     checked,
     core,
     group,
+    holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.whenAnswered()),
     identity,
     lifecycle,
     metadata,
@@ -186,7 +188,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const refusals = new Refusals({ checked, core, group, invite, lifecycle, status });
   const diagnostics = new Diagnostics({ network, seeds: checked.seeds, status });
   const recentSource = new RecentSource({ group, store });
-  const recent = new RecentExchange({ core, detached, group, network, source: recentSource });
+  const recent: RecentExchange = new RecentExchange({
+    core,
+    detached,
+    group,
+    network,
+    source: recentSource,
+  });
   const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,

@@ -110,7 +110,10 @@ export interface PeerOptions {
    * other peer can.
    */
   readonly learner?: boolean;
-  /** Asked before each batch of a catch-up, which waits for the promise; null lets it go on at once. */
+  /**
+   * Asked before each batch of a catch-up, which waits for the promise; null lets it go on. With this option the first batch
+   * also waits for the recent messages: in a browser, the history would compete with them for the one thread.
+   */
   readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without these options the peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;

@@ -36,7 +36,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
 
 describe('the limits of the exchange', () => {
   function connect({ features = OWN_FEATURES, isMember = true, isIntact = true } = {}) {
-    const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn()];
+    const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
     const exchange = new RecentExchange({
       core: { replica: { inspect: () => ({ commitIndex: 10 }) } },
       detached: { addUnlessLogged },
@@ -68,6 +68,20 @@ describe('the limits of the exchange', () => {
     expect(newer.sent).toEqual([]);
     for (const { exchange } of [newer, older, newer]) exchange.noteCommit(2, 9_000);
     expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);
+  });
+
+  test('a catch-up waits for the first answer, but not for ever', async () => {
+    const [answered, ignored] = [connect(), connect()];
+    expect(answered.exchange.whenAnswered()).toBeNull();
+    for (const { exchange } of [answered, ignored]) exchange.noteCommit(2, 9_000);
+    const ends = [];
+    const waits = Object.entries({ ignored, answered }).map(([name, { exchange }]) =>
+      exchange.whenAnswered().then(() => ends.push(name)),
+    );
+    answered.take(REPLY);
+    await Promise.all(waits);
+    expect(ends).toEqual(['answered', 'ignored']);
+    expect(answered.exchange.whenAnswered()).toBeNull();
   });
 
   test('a burst of requests gets two answers, and none if they are not a member’s', () => {

@@ -10,6 +10,7 @@ import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
 import { FRAME_BYTES_MAX } from '../../network/limits.ts';
+import { withTimeout } from '../../with-timeout.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
@@ -21,6 +22,8 @@ import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 export const FAR_BEHIND = 2_000;
 /** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
 const ASK_AGAIN_MS = 2_500;
+/** The longest time for which a catch-up waits for the answer, milliseconds. */
+const ANSWER_WAIT_MS = 1_500;
 /** Rate limit on the answers to one member. Further requests are ignored. */
 const ANSWERS = { rate: 0.5, capacity: 2 };
 /** Backpressure: a member's requests are ignored while more than this is queued for it. */
@@ -51,6 +54,8 @@ export class RecentExchange {
   #nearTo: Seq = FAR_BEHIND;
   #answeredTo: Seq = 0;
   #askedAt = -Infinity;
+  #firstAskedAt: number | null = null;
+  #onAnswered = (): void => undefined;
 
   constructor(deps: RecentExchangeDeps) {
     this.#deps = deps;
@@ -73,8 +78,16 @@ export class RecentExchange {
     if (theirs <= this.#nearTo || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
       return;
     this.#askedAt = now;
+    this.#firstAskedAt ??= now;
     partner.expectedBytes = ANSWER_BYTES_MAX;
     this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
+  }
+
+  /** Resolves when the answer to the first request has been applied, or is overdue; null if none is awaited. */
+  whenAnswered(): Promise<void> | null {
+    const leftMs = (this.#firstAskedAt ?? -Infinity) + ANSWER_WAIT_MS - monotonicNow();
+    if (this.#answeredTo > 0 || leftMs <= 0) return null;
+    return withTimeout(new Promise<void>((resolve) => (this.#onAnswered = resolve)), leftMs);
   }
 
   /** False for a malformed frame, which closes the connection. */
@@ -91,7 +104,7 @@ export class RecentExchange {
     if (!frame.messages.every((message) => group.signatures?.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
     // A log may hold records with invalid signatures, so these are no fault of the sender.
-    void detached.addUnlessLogged(frame.messages.filter(group.isSigned));
+    void detached.addUnlessLogged(frame.messages.filter(group.isSigned)).then(this.#onAnswered);
     return true;
   };
 

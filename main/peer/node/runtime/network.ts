@@ -41,6 +41,7 @@ export interface PeerNetworkDeps {
   readonly checked: CheckedOptions;
   readonly core: CoreRunner;
   readonly group: GroupState;
+  readonly holdCatchUp: PeerOptions['holdCatchUp'];
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;
   readonly metadata: MetadataStore;
@@ -68,7 +69,7 @@ export class PeerNetwork {
     this.#deps = deps;
     this.#gate = new CatchUpGate({
       core: deps.core,
-      holdCatchUp: deps.options.holdCatchUp,
+      holdCatchUp: deps.holdCatchUp,
       send: ({ message, to }) => this.#connections?.send(to, message),
     });
     this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
