@@ -18,6 +18,8 @@ export interface PageFacts {
   readonly invite: string | null;
   /** The name with which the user has accepted that invite on the site's invitation page. */
   readonly acceptedAs: string | null;
+  /** The group of the notification that has opened the page, by ref or by id. */
+  readonly tapped: string | null;
   readonly parcel: OfferedParcel | null;
   /** The user has confirmed that no icon has the groups of this retired tab. */
   readonly resumes: boolean;

@@ -7,6 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
 import { linksDevice } from '../../../shared/invites/pairing-link.ts';
 import type { Obstacle, PageFacts } from '../messages.ts';
+import { tapTargetIn } from '../push-messages.ts';
 import { BetterPlaceScreen } from './better-place-screen.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
@@ -91,6 +92,7 @@ function startWorker(
     kind: 'start',
     facts: {
       ...arrival,
+      tapped: tapTargetIn(location.hash)?.group ?? null,
       language,
       records,
       relays: urlsIn('relays'),

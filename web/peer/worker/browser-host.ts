@@ -44,6 +44,8 @@ import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state, milliseconds. */
 const PATIENCE_MS = 1_000;
+/** The other groups open once the page has had its first snapshot, and after this time at the latest; milliseconds. */
+const FIRST_SCREEN_MS = 2_000;
 /** Polling interval of the status on screen, milliseconds. */
 const STATUS_POLL_MS = 1_000;
 
@@ -81,6 +83,7 @@ export class BrowserHost {
   /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
+  #onSnapshot = nothing;
 
   constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
     this.#post = post;
@@ -149,7 +152,9 @@ export class BrowserHost {
     const shown = this.#showFirst(facts, storage.retention);
     // An empty form must not show while an accepted invite is being used.
     windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);
-    void shown.then(() => manager.openAll());
+    void shown
+      .then(() => this.#untilFirstScreen())
+      .then(() => setTimeout(() => void manager.openAll()));
   }
 
   receive(message: Exclude<PageMessage, { kind: 'start' }>): void {
@@ -196,7 +201,11 @@ export class BrowserHost {
   async #answer(question: Question): Promise<unknown> {
     if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
       this.#suspender.noteUse();
-    if (question.kind === 'request') return answerRequest(question, this.#handlers, this.#log);
+    if (question.kind === 'request') {
+      const answer = await answerRequest(question, this.#handlers, this.#log);
+      if (question.name === 'getSnapshot') this.#onSnapshot();
+      return answer;
+    }
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
     if (question.kind === 'device-links') return this.#user.devices.makeLinks();
     await this.#manager.leave();
@@ -282,13 +291,22 @@ export class BrowserHost {
     return { manager, peers, user };
   }
 
-  /** In order: the invitation in the address, the most recent group, an unfinished join, the start screen. */
-  async #showFirst({ acceptedAs, invite }: PageFacts, retention: Retention): Promise<void> {
+  /** All groups share this thread, so opening the others would delay the first screen of an open one. */
+  async #untilFirstScreen(): Promise<void> {
+    const { selected } = this.#session;
+    if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
+    const asked = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
+    await withTimeout(asked, FIRST_SCREEN_MS);
+  }
+
+  /** In order: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
+  async #showFirst({ acceptedAs, invite, tapped }: PageFacts, retention: Retention): Promise<void> {
     // A browser that keeps little says so on the form, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
       return this.#session.startScreen.enterAs(invite, acceptedAs);
     if (invite !== null) return this.#session.startScreen.showInvite(invite);
-    const [known] = this.#store.groups();
+    const groups = this.#store.groups();
+    const known = groups.find(({ group, ref }) => tapped === ref || tapped === group) ?? groups[0];
     const first = known ?? this.#store.joins()[0];
     if (first === undefined) return this.#session.startScreen.showForm({});
     this.#session.select(first.ref);
