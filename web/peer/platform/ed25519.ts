@@ -3,6 +3,7 @@
  * accepts signatures that the other peers reject; WebCrypto agrees with them, but is asynchronous and missing on plain
  * http.
  */
+import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToNumberLE, equalBytes } from '@noble/curves/utils.js';
 import { sha512 } from '@noble/hashes/sha2.js';
@@ -19,7 +20,8 @@ export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Ui
   if (key === null || s >= Point.Fn.ORDER) return false;
   const digest = sha512.create().update(r).update(publicKey).update(message).digest();
   const k = bytesToNumberLE(digest) % Point.Fn.ORDER;
-  return equalBytes(Point.BASE.multiplyUnsafe(s).subtract(key.multiplyUnsafe(k)).toBytes(), r);
+  // Strauss–Shamir shares the doublings, and needs no table of the base point.
+  return equalBytes(mulAddUnsafe(Point, [Point.BASE, key.negate()], [s, k]).toBytes(), r);
 }
 
 /** Like OpenSSL, takes non-canonical encodings and points of small order. Null if the bytes are not on the curve. */
