@@ -98,12 +98,30 @@ function entryIsNotImported(): Plugin {
 }
 
 /** Each further file of the page or of the worker could cost a phone a round trip. */
-const START_IN_ONE_FILE = { groups: [{ name: 'start', tags: ['$initial' as const] }] };
+const PAGE_START = { name: 'start', tags: ['$initial' as const] };
+const LAUNCH = { name: 'launch', test: /web[\\/]peer[\\/]page[\\/]launch\.ts$/, priority: 1 };
 const WORKER_START = {
   name: 'main',
   tags: ['$initial' as const],
   test: (id: string) => !id.endsWith('/worker/entry.ts'),
 };
+
+/** Runs web/peer/page/launch.ts ahead of the page's script, which imports it: as an import it would wait until that is parsed. */
+function launchFirst(): Plugin {
+  return {
+    name: 'launch-first',
+    transformIndexHtml: {
+      order: 'post',
+      handler(html) {
+        const preload = /<link rel="modulepreload" crossorigin href="([^"]*\/launch-[^"]*)">/;
+        const [link, src] = preload.exec(html) ?? [];
+        if (link === undefined) throw new Error('The page has no launch chunk');
+        const script = `<script type="module" crossorigin src="${src}"></script>`;
+        return html.replace(link, '').replace('<script type="module"', `${script}\n    $&`);
+      },
+    },
+  };
+}
 
 export const webPeerConfig: InlineConfig = {
   root: `${root}web/peer`,
@@ -111,7 +129,13 @@ export const webPeerConfig: InlineConfig = {
   base: './',
   publicDir: false,
   cacheDir: `${root}node_modules/.vite`,
-  plugins: [react(), contentSecurityPolicy(), oldBrowserNotice(), progressiveWebApp()],
+  plugins: [
+    react(),
+    contentSecurityPolicy(),
+    launchFirst(),
+    oldBrowserNotice(),
+    progressiveWebApp(),
+  ],
   worker: {
     format: 'es',
     plugins: () => [entryIsNotImported()],
@@ -124,7 +148,7 @@ export const webPeerConfig: InlineConfig = {
     license: { fileName: 'licences.json' },
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    rolldownOptions: { output: { codeSplitting: START_IN_ONE_FILE } },
+    rolldownOptions: { output: { codeSplitting: { groups: [LAUNCH, PAGE_START] } } },
     // The largest files are loaded only when they are needed.
     chunkSizeWarningLimit: 2_000,
   },

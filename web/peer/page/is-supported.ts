@@ -1,5 +1,7 @@
 /** Tells a supported browser from an older one. */
 
+export const CAN_NOTIFY = 'serviceWorker' in navigator && 'Notification' in window;
+
 /** Detects features that came with the versions in shared/browsers.ts, since the user agent string is unreliable. */
 export function isSupported(): boolean {
   return (

@@ -11,6 +11,7 @@ import {
   type TapTarget,
   tapTargetIn,
 } from '../push-messages.ts';
+import { CAN_NOTIFY } from './is-supported.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 /** `only-while-open`: the browser has no push service, or cannot reach it now. */
@@ -32,8 +33,6 @@ interface Stored {
 
 const PAGE = new URL('.', location.href).href;
 const STORAGE_KEY = `lockstep push ${PAGE}`;
-
-export const CAN_NOTIFY = 'serviceWorker' in navigator && 'Notification' in window;
 
 /** See `PageFacts.forwarder`. */
 export const FORWARDER =

@@ -1,9 +1,12 @@
 /** The page's end of the worker. */
+import type { HostCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { Obstacle, PageMessage, Question, WorkerMessage } from '../messages.ts';
+
+type ForRenderer = Exclude<WorkerMessage, { kind: 'webrtc' }>;
 
 /** The worker's messages that are neither answers nor the renderer's events. */
-export type WorkerNews = Exclude<WorkerMessage, { kind: 'answer' | 'event' | 'failure' }>;
+type WorkerNews = Exclude<ForRenderer, { kind: 'answer' | 'event' | 'failure' }>;
 
 interface Waiting {
   readonly resolve: (value: unknown) => void;
@@ -11,22 +14,36 @@ interface Waiting {
 }
 
 export class WorkerClient {
+  onWebRtc: ((command: HostCommand) => void) | null = null;
   readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #waiting = new Map<number, Waiting>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
+  /** The messages from before {@link listen}. */
+  readonly #early: ForRenderer[] = [];
+  #onNews: ((news: WorkerNews) => void) | null = null;
+  #hasEnded = false;
   #lastId = 0;
 
-  constructor(onNews: (news: WorkerNews) => void) {
+  constructor() {
     this.#worker.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => {
-      if (data.kind === 'event') for (const listener of this.#listeners) listener(data.event);
-      else if (data.kind === 'answer') this.#take(data.id)?.resolve(data.value);
-      else if (data.kind === 'failure') this.#take(data.id)?.reject(new Error(data.message));
-      else onNews(data);
+      if (data.kind === 'webrtc') this.onWebRtc?.(data.command);
+      else this.#receive(data);
     });
     // An uncaught exception is a bug, after which the peers' state cannot be trusted. A failed download has no message.
     this.#worker.addEventListener('error', ({ message = '' }: Partial<ErrorEvent>) =>
-      onNews({ kind: 'stopped', obstacle: { kind: 'crashed', reason: message } }),
+      this.stop({ kind: 'crashed', reason: message }),
     );
+  }
+
+  /** Delivers the messages so far in order, so a listener that subscribes at `started` misses no event. */
+  listen(onNews: (news: WorkerNews) => void): void {
+    this.#onNews = onNews;
+    for (const message of this.#early.splice(0)) this.#deliver(message);
+  }
+
+  /** Ends the worker, and reports why. */
+  stop(obstacle: Obstacle): void {
+    this.#receive({ kind: 'stopped', obstacle });
   }
 
   tell(message: PageMessage): void {
@@ -51,6 +68,22 @@ export class WorkerClient {
   /** Ends the worker at once, as a killed browser would. */
   terminate(): void {
     this.#worker.terminate();
+  }
+
+  /** The first obstacle is the last message. */
+  #receive(message: ForRenderer): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = message.kind === 'stopped' || message.kind === 'retired';
+    if (this.#hasEnded) this.terminate();
+    this.#deliver(message);
+  }
+
+  #deliver(message: ForRenderer): void {
+    if (this.#onNews === null) this.#early.push(message);
+    else if (message.kind === 'answer') this.#take(message.id)?.resolve(message.value);
+    else if (message.kind === 'failure') this.#take(message.id)?.reject(new Error(message.message));
+    else if (message.kind !== 'event') this.#onNews(message);
+    else for (const listener of this.#listeners) listener(message.event);
   }
 
   #take(id: number): Waiting | undefined {

@@ -2,11 +2,16 @@
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
+import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
 import { staysRetired, takeOver } from './hand-over.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
+
+/** Loads while the page takes the tab lock. `start` reports a failure. */
+const sqlite = startSqlite();
+sqlite.catch(() => undefined);
 
 /** Holds messages back, in order, until the settings and drafts that were written before them are on disk. */
 function postWhenSaved({ tree }: MountedStorage): typeof post {
@@ -19,7 +24,7 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
-/** The first signature and the first check each build a table. That can be done while the user types a name. */
+/** The first signature builds a table, and the first check compiles code. That can be done while the user types a name. */
 function warmUpSignatures(): void {
   const [identity, bytes] = [createIdentity(), new Uint8Array(0)];
   verifySignature(identity.publicKey, bytes, identity.sign(bytes));
@@ -27,7 +32,7 @@ function warmUpSignatures(): void {
 
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
-    const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }));
+    const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }), sqlite);
     if (await staysRetired(storage.tree, facts.resumes)) {
       post({ kind: 'retired' });
       return null;

@@ -25,9 +25,13 @@ export function mounted(): MountedStorage {
 }
 
 /** Rejects if the browser can store nothing. */
-export async function mount(onLost: (loss: StorageLoss) => void): Promise<MountedStorage> {
-  const [sqlite, db] = await Promise.all([startSqlite(), LeasedDatabase.open(onLost)]);
-  const tree = await FileTree.load(db);
+export async function mount(
+  onLost: (loss: StorageLoss) => void,
+  starting: ReturnType<typeof startSqlite> = startSqlite(),
+): Promise<MountedStorage> {
+  const leased = LeasedDatabase.open(onLost);
+  const loaded = leased.then((opened) => FileTree.load(opened));
+  const [sqlite, db, tree] = await Promise.all([starting, leased, loaded]);
   const node = tree.get(RETENTION_PATH);
   const chosen = node?.kind === 'document' ? (node.value as Retention) : null;
   const pool =

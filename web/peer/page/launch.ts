@@ -1,0 +1,113 @@
+/**
+ * Takes the tab lock and starts the worker. build/web-peer.ts makes this module a script of its own that runs first, so the
+ * worker opens the storage while the browser loads the renderer. It must import neither React nor the texts.
+ */
+import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
+import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import type { PageFacts } from '../messages.ts';
+import { tapTargetIn } from '../push-messages.ts';
+import { insertManifest, parcelInAddress } from './home-screen.ts';
+import {
+  acceptedAs,
+  forgetLinkOfDevice,
+  invitationInAddress,
+  isLinkOfOwnGroup,
+} from './invitation.ts';
+import { CAN_NOTIFY, isSupported } from './is-supported.ts';
+import { lockTab } from './tab-lock.ts';
+import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
+import { WorkerClient } from './worker-client.ts';
+
+/** What the user has decided on a screen in place of the chat. The history entry's state carries it across a reload. */
+const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
+export type Decision = (typeof DECISIONS)[number];
+
+type Arrival = Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel' | 'resumes'>;
+
+export type Launch =
+  | { readonly kind: 'unsupported' }
+  | {
+      readonly kind: 'better-place';
+      readonly place: 'homeScreen' | 'usualBrowser';
+      readonly invite: string | null;
+    }
+  | { readonly kind: 'chat'; readonly arrival: Arrival; readonly worker: WorkerClient };
+
+function settingOf(name: string): string | null {
+  return document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? null;
+}
+
+function startPeers(client: WorkerClient, arrival: Arrival): void {
+  const stunServers = stunServersOfPage();
+  const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
+    client.tell({ kind: 'webrtc', event }),
+  );
+  client.onWebRtc = (command) => webRtc.execute(command);
+  client.tell({
+    kind: 'start',
+    facts: {
+      ...arrival,
+      tapped: tapTargetIn(location.hash)?.group ?? null,
+      language: navigator.language,
+      records: 'mediaDevices' in navigator && 'MediaRecorder' in window,
+      relays: settingOf('relays')?.split(',') ?? [],
+      fileServers: settingOf('file-servers')?.split(',') ?? [],
+      forwarder: settingOf('forwarder'),
+      notifies: CAN_NOTIFY,
+      hasWebRtc: stunServers !== null,
+      site: /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null,
+    },
+  });
+  addEventListener('hashchange', () => {
+    const link = invitationInAddress();
+    if (link !== null) client.tell({ kind: 'invite', link });
+    forgetLinkOfDevice();
+  });
+  const tellVisibility = (): void =>
+    client.tell({
+      kind: 'visibility',
+      isVisible: !document.hidden,
+      isFocused: document.hasFocus(),
+    });
+  for (const event of ['visibilitychange', 'focus', 'blur'])
+    addEventListener(event, tellVisibility);
+  if (document.hidden) tellVisibility();
+  const tellReturn = (): void => {
+    if (document.hidden) return;
+    webRtc.closeBroken();
+    client.tell({ kind: 'returned' });
+  };
+  for (const event of ['visibilitychange', 'online']) addEventListener(event, tellReturn);
+}
+
+function launchPage(): Launch {
+  const parcel = parcelInAddress();
+  const invite = invitationInAddress();
+  const decision = DECISIONS.find((one) => one === history.state) ?? null;
+  if (decision !== null) history.replaceState(null, '');
+  const isOwn = isLinkOfOwnGroup(invite);
+  const isOpen = invite !== null && !isOwn && decision === null;
+  // A name that was typed on the site must survive the reload.
+  const accepted = isOpen && isWebView ? null : acceptedAs(invite);
+  const offersIcon = isOpen && isIphoneTab && accepted === null && !linksDevice(invite);
+  insertManifest({ keepsAddress: offersIcon });
+  if (offersIcon || (isOpen && isWebView))
+    return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };
+  const arrival = { invite, acceptedAs: accepted, parcel, resumes: decision === 'resumes' };
+  // A messenger opens each link in a new tab, and the user expects the chat there.
+  const steals = decision === 'takes-over' || accepted !== null || isOwn;
+  // The worker loads its code meanwhile. It touches no storage before `start`.
+  const worker = new WorkerClient();
+  const onLost = (): void => worker.stop({ kind: 'other-tab' });
+  void lockTab({ steals, onLost }).then((isHeld) =>
+    isHeld ? startPeers(worker, arrival) : onLost(),
+  );
+  // In WebKit's back-forward cache, a frozen worker would keep the storage from the next page.
+  window.addEventListener('pagehide', ({ persisted }) => persisted && worker.terminate());
+  return { kind: 'chat', arrival, worker };
+}
+
+// A page from the back-forward cache has missed whatever other tabs did meanwhile.
+window.addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+
+export const launch: Launch = isSupported() ? launchPage() : { kind: 'unsupported' };
