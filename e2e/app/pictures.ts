@@ -1,5 +1,5 @@
 /**
- * Renews the README's pictures from real windows: friends plan a weekend, each in an app of their own, and a leader
+ * Renews the README's pictures from real windows: friends plan a weekend, in their apps and on a phone, and a leader
  * crashes in the playground. `npm run build`, then `npx node e2e/app/pictures.ts`; with `playground` behind it that one alone.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,7 @@ import { root } from '../../scripts/lib/paths.mjs';
 import { t } from '../../shared/i18n/texts.ts';
 import { teachingEnglish as protocol } from '../../teaching/i18n/en.ts';
 import { type AppDriver, AppLauncher } from './electron-app.ts';
+import { joinWifi, Phone, scanCode } from './phone.ts';
 import { supported } from './story-texts.ts';
 
 /** Noah's photo. It is drawn, so that it needs no licence. */
@@ -28,11 +29,16 @@ const talk = [
 
 /** The captured area in CSS pixels; the images have twice the resolution. */
 const view = { width: 1280, height: 800, deviceScaleFactor: 2, mobile: false } as const;
+const phoneView = { width: 375, height: 800, deviceScaleFactor: 2, mobile: true } as const;
 
 const desk = new AppLauncher();
 try {
   await photograph(await loseALeader(), 'playground');
-  if (process.argv[2] !== 'playground') await photograph(await planTheWeekend(), 'screenshot');
+  if (process.argv[2] !== 'playground') {
+    const { laptop, phone } = await planTheWeekend();
+    await photograph(laptop, 'screenshot');
+    await photograph(phone, 'phone', phoneView);
+  }
 } catch (error) {
   await desk.saveFailureArtifacts('pictures');
   throw error;
@@ -40,36 +46,42 @@ try {
   await desk.close();
 }
 
-/** Builds Mia's final window: she is in three groups, and Dina is offline. */
-async function planTheWeekend(): Promise<AppDriver> {
-  const [mia, noah, sara, dina] = [
-    await desk.open(),
-    await desk.open(),
-    await desk.open(),
-    await desk.open(),
-  ];
+/** Builds Mia's final window and Sara's phone: Mia is in three groups, and Dina is offline. */
+async function planTheWeekend(): Promise<{ laptop: AppDriver; phone: AppDriver }> {
+  const [mia, noah, dina] = [await desk.open(), await desk.open(), await desk.open()];
   await follow(mia, 'Mia', await start(noah, 'Noah', 'Choir'));
-  await follow(mia, 'Mia', await start(sara, 'Sara', 'Lab bench'));
-  await sara.say('The new sensor is calibrated.');
+  await follow(mia, 'Mia', await start(dina, 'Dina', 'Lab bench'));
+  await dina.say('The new sensor is calibrated.');
   await mia.conversation.getByText('calibrated').waitFor();
   const invitation = await start(mia, 'Mia', 'Hiking club');
   await noah.say('The new sheets are in the cupboard.');
   await noah.say('Who has the key?');
   await mia.group('Choir').getByText('Who has the key?').waitFor();
   await follow(noah, 'Noah', invitation);
-  await follow(sara, 'Sara', invitation);
   await follow(dina, 'Dina', invitation);
   await mia.conversation.getByText(t.rows.joined(['Dina'])).waitFor();
+  const sara = await joinByPhone(mia, 'Sara');
   await dina.kill();
   await mia.page.getByRole('banner').getByText(t.situation.members(4, 3)).waitFor();
   const people = { Mia: mia, Noah: noah, Sara: sara };
   for (const [index, [author, text]] of talk.entries()) {
-    if (text === PHOTO) await sendPhoto(people[author], 'The view from the hut');
+    if (text === PHOTO) await sendPhoto(noah, 'The view from the hut');
     else await people[author].say(text);
     const final = mia.page.locator('article[data-state=final]');
     await final.nth(index).waitFor();
   }
-  return mia;
+  await sara.app.conversation.getByText('half past two').waitFor();
+  return { laptop: mia, phone: sara.app };
+}
+
+async function joinByPhone(host: AppDriver, name: string): Promise<Phone> {
+  await joinWifi(host, '192.0.2.7');
+  await host.page.getByRole('button', { name: t.header.invite, exact: true }).click();
+  await host.page.getByRole('button', { name: t.invite.places.here.name }).click();
+  const phone = await Phone.open(desk, await scanCode(host));
+  await phone.join(name);
+  await host.page.keyboard.press('Escape');
+  return phone;
 }
 
 async function sendPhoto({ page }: AppDriver, text: string): Promise<void> {
@@ -138,9 +150,13 @@ async function loseALeader(): Promise<AppDriver> {
   return playground;
 }
 
-async function photograph({ page }: AppDriver, name: string): Promise<void> {
+async function photograph(
+  { page }: AppDriver,
+  name: string,
+  screen: typeof view | typeof phoneView = view,
+): Promise<void> {
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setDeviceMetricsOverride', view);
+  await session.send('Emulation.setDeviceMetricsOverride', screen);
   // A machine without a desktop has no system font worth showing.
   await page.evaluate(() =>
     document.documentElement.style.setProperty('--font', 'Inter, system-ui'),

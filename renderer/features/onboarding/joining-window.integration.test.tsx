@@ -10,7 +10,7 @@ afterEach(cleanup);
 
 test.each([
   ['checking', t.joining.title],
-  ['posted', t.mailbox.joining.nobodyOnline],
+  ['posted', t.joining.inList],
   ['refused', t.joining.tooFar.inList],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
   const phase = { kind: 'joining', target: '', notice: null, mail } as const;

@@ -76,7 +76,6 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
 }
 
 function stateOf(phase: JoiningPhase): string {
-  if (phase.mail === 'posted') return t.mailbox.joining.nobodyOnline;
   // The user may have opened a push notification that already announced the admission.
   if (phase.mail === 'checking') return t.joining.title;
   return needsInvitation(phase) ? t.joining.tooFar.inList : t.joining.inList;

@@ -120,7 +120,6 @@ export const mailbox = {
         `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du nicht online bist.`,
       mayClose: 'Du kannst Lockstep schließen',
       comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
-      nobodyOnline: 'Noch niemand online',
       sayHello: 'Sag Hallo, wenn du magst.',
       ended: {
         title: 'Diese Einladung gilt nicht mehr',

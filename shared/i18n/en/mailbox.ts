@@ -120,7 +120,6 @@ export const mailbox = {
         `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you are not online.`,
       mayClose: 'You can close Lockstep',
       comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
-      nobodyOnline: 'Nobody online yet',
       sayHello: 'Say hello, if you like.',
       ended: {
         title: 'This invitation no longer works',

@@ -1,0 +1,191 @@
+/** Five days of a choir: one laptop that is open in the evenings, and four phones. Mia's and Dev's never get a connection to it. */
+import { expect, test } from 'vitest';
+import { t } from '../../shared/i18n/texts.ts';
+import { english } from '../../web/peer/i18n/en.ts';
+import { launcher } from './launcher-per-test.ts';
+import { closeUnasked } from './mailbox-steps.ts';
+import { openWeek } from './week.ts';
+
+const DESCRIPTION = 'We sing on Tuesdays in the old school.';
+const PIN = 'The concert is on 12 June.';
+const POLL = 'Which evening for the extra rehearsal?';
+const WORDINGS_MAX = 14;
+
+const button = ({ app }, name) => app.page.getByRole('button', { name, exact: true });
+
+/** Ada starts the group, describes it, pins a message and invites people elsewhere. Returns what she copies. */
+async function foundChoir(ada) {
+  const { conversation, electron, page } = ada.app;
+  await ada.app.openStartForm(t.start.start.door, t.start.groupName);
+  await page.getByLabel(t.start.groupName).fill('Choir');
+  await button(ada, t.start.start.button).click();
+  await ada.app.say(PIN);
+  await conversation.getByRole('article').getByText(PIN).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: t.pins.pin }).click();
+  await button(ada, t.words.more).click();
+  await page.getByRole('menuitem', { name: t.groupInfo.title }).click();
+  await button(ada, t.groupInfo.addDescription).click();
+  await page.getByRole('textbox', { name: t.groupInfo.description }).fill(DESCRIPTION);
+  await button(ada, t.words.save).click();
+  await page.getByRole('dialog').getByText(t.groupInfo.editDescription).waitFor();
+  await page.keyboard.press('Escape');
+  await ada.look('1-founded');
+  expect((await ada.textsOf('body'))[0]).not.toMatch(/\bid \d/);
+
+  await button(ada, t.header.invite).first().click();
+  await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
+  await button(ada, t.invite.copy).click();
+  for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trust])
+    await ada.reads(words);
+  await ada.look('1-invite');
+  await page.keyboard.press('Escape');
+  return electron.evaluate(({ clipboard }) => clipboard.readText());
+}
+
+/** A guest joins while no member is on, and leaves a greeting. */
+async function greet(guest, greeting, step) {
+  for (const text of [DESCRIPTION, PIN]) await guest.reads(text);
+  await guest.look(`${step}-waiting`);
+  if (guest.rings) {
+    await guest.tap(english.notifications.accept);
+    await guest.reads(english.notifications.joining.on);
+  }
+  await guest.say(greeting);
+  await guest.hasDelivery(t.delivery.sent);
+  await guest.look(`${step}-greeted`);
+  await guest.close();
+  return guest;
+}
+
+async function sendPollAndScore({ app }) {
+  await app.composer.pressSequentially('/poll');
+  await app.page.keyboard.press('Enter');
+  await app.page.getByLabel(t.lists.form.question).fill(POLL);
+  for (const [at, day] of ['Thursday', 'Friday'].entries())
+    await app.page.getByLabel(t.lists.form.option(at + 1), { exact: true }).fill(day);
+  await app.page.getByRole('dialog').getByRole('button', { name: t.lists.form.send }).click();
+  await app.conversation.getByText(POLL).waitFor();
+  const buffer = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
+  const score = { name: 'score.pdf', mimeType: 'application/pdf', buffer };
+  await app.page.locator('input[type=file]').first().setInputFiles(score);
+  await app.page.locator('.file-card').waitFor();
+  await app.say('The score, @all');
+}
+
+async function openChatWith(phone, name) {
+  await phone.tap(t.words.more);
+  await phone.app.page.getByRole('menuitem', { name: t.people.title, exact: true }).click();
+  await button(phone, name).click();
+  await button(phone, t.direct.write(name)).click();
+  await phone.app.page.getByRole('heading', { name: t.direct.empty.title(name) }).waitFor();
+}
+
+test.runIf(process.platform === 'linux')(
+  'an organiser invites phones, and for five days every status is true',
+  { timeout: 420_000 },
+  async () => {
+    const { joinInChromium, joinInWebKit, openLaptop, setClock, site, wordings } =
+      await openWeek(launcher);
+
+    setClock(1, 19);
+    let ada = await openLaptop();
+    const [sentence, url] = (await foundChoir(ada)).split(/\s+(?=http)/);
+    expect(sentence).toBe(t.invite.toOpen('Choir', false, true));
+    expect(url).toContain(site.url);
+    await closeUnasked(ada.app);
+
+    setClock(1, 21);
+    const ben = await greet(await joinInChromium('Ben', url, true), 'Hello from Ben', 1);
+    const cleo = await greet(await joinInChromium('Cleo', url, true), 'Hello from Cleo', 1);
+    const mia = await greet(await joinInWebKit('Mia', url), 'Hello from Mia', 1);
+
+    setClock(2, 19);
+    ada = await openLaptop();
+    for (const name of ['Ben', 'Cleo', 'Mia']) await ada.reads(`Hello from ${name}`);
+    for (const { rings } of [ben, cleo]) await expect.poll(rings).toContain(t.joining.isIn);
+    await sendPollAndScore(ada);
+    await ada.hasDelivery(t.delivery.sent);
+    // The first push is still unopened.
+    for (const { rings } of [ben, cleo])
+      await expect.poll(() => rings().join()).toContain('The score');
+    await ada.look('2-evening');
+    await closeUnasked(ada.app);
+
+    setClock(3, 8);
+    await mia.open();
+    await mia.reads('score.pdf');
+    await mia.tap('Friday');
+    await mia.say('Who can give me a lift, @Ben?');
+    await mia.hasDelivery(t.delivery.sent);
+    await expect.poll(() => ben.rings().at(-1)).toBe('Mia: Who can give me a lift, @Ben?');
+    await mia.look('3-asked');
+    await mia.close();
+
+    setClock(3, 12);
+    await ben.open();
+    await ben.reads('a lift');
+    await ben.look('3-unread');
+    await ben.app.conversation
+      .getByRole('separator', { name: t.conversation.freshAloud })
+      .waitFor();
+    await ben.tap('Friday');
+    await ben.say('I can');
+    await ben.hasDelivery(t.delivery.sent);
+    await openChatWith(ben, 'Cleo');
+    await ben.say('Shall we get Ada flowers?');
+    await ben.hasDelivery(t.delivery.sent);
+    await ben.look('3-chat-of-two');
+    await ben.close();
+
+    setClock(3, 19);
+    ada = await openLaptop();
+    await ada.reads('I can');
+    await ada.reads(t.lists.votes(2));
+    await ada.hasDelivery(t.delivery.readBy(2, 3));
+    const lastSeen = async (name) =>
+      (await ada.textsOf('[data-peer]')).find((row) => row.includes(name));
+    await expect.poll(() => lastSeen('Mia')).toMatch(/last seen at 8:/);
+    await expect.poll(() => lastSeen('Ben')).toMatch(/last seen at 12:/);
+    await ada.look('3-evening');
+    await closeUnasked(ada.app);
+
+    setClock(4, 9);
+    await cleo.open();
+    await cleo.reads(t.direct.wantsToWrite('Ben'));
+    await cleo.look('4-asked');
+    await cleo.tap(t.direct.show);
+    await cleo.reads('flowers');
+    await cleo.look('4-request');
+    await cleo.tap(t.direct.accept);
+    await cleo.say('Yes, tulips');
+    await cleo.hasDelivery(t.delivery.sent);
+    await cleo.look('4-answered');
+    await cleo.close();
+    const dev = await greet(await joinInChromium('Dev', url, false), 'Hello from Dev', 4);
+
+    setClock(4, 19);
+    ada = await openLaptop();
+    await ada.reads('Hello from Dev');
+    await ben.open();
+    await ben.reads('Yes, tulips');
+    await ben.look('4-tulips');
+    await ben.close();
+    await dev.open();
+    for (const text of [POLL, 'score.pdf', PIN, t.lists.votes(2)]) await dev.reads(text);
+    await dev.look('4-admitted');
+    await dev.close();
+    await ada.look('4-evening');
+    await closeUnasked(ada.app);
+
+    setClock(5, 10);
+    await mia.open();
+    await mia.reads('Hello from Dev');
+    await expect
+      .poll(() => mia.textsOf('.row-delivery'))
+      .toEqual([expect.stringMatching(/^Read by \d of 4$/)]);
+    await mia.look('5-read');
+    await mia.close();
+    console.log(wordings);
+    expect(wordings.size, [...wordings].join('\n')).toBeLessThanOrEqual(WORDINGS_MAX);
+  },
+);
