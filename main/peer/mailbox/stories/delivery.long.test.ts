@@ -173,18 +173,23 @@ test.each([true, false])(
     const [ada, ben] = await (await World.create()).threeVoters();
     const readPending = {};
     const visit = async (person, settings = DEFAULT_SETTINGS) => {
-      let peer: Peer | undefined;
+      const started: { peer?: Peer } = {};
       const tracker = new PresenceTracker({
-        ...{ settings: () => settings, readTo: () => 0, readPending: () => readPending },
-        ...{ self: () => peer?.status().key ?? null, show: (frame) => peer?.sendPresence(frame) },
-        ...{ changed: () => undefined, known: {}, remember: () => undefined },
+        settings: () => settings,
+        readTo: () => 0,
+        readPending: () => readPending,
+        self: () => started.peer?.status().key ?? null,
+        show: (frame) => started.peer?.sendPresence(frame),
+        changed: () => undefined,
+        known: {},
+        remember: () => undefined,
       });
       const presence = {
         readTo: () => 0,
         pendingReads: () => tracker.pendingReads,
         seen: (who, frame) => tracker.receive(who, frame),
       };
-      peer = await person.start({ presence });
+      const peer = (started.peer = await person.start({ presence }));
       return { key: peer.status().key, peer, tracker };
     };
     const writer = await visit(ada);
