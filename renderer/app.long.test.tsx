@@ -809,10 +809,10 @@ describe('the details panel', () => {
   test('a restored backup is reported, and can fork even without other members', async () => {
     const stale = status({ established: false, lists: [[status().id]], peers: [], stale: true });
     const fake = show({ snapshot: { ...conversation(), status: stale } });
-    await screen.findByText(t.goingOn.oldCopy);
-    await userEvent.click(screen.getByRole('button', { name: t.goingOn.alone }));
-    screen.getByRole('dialog', { name: t.goingOn.oldCopyTitle });
-    await userEvent.click(screen.getByRole('button', { name: t.goingOn.goOn }));
+    await screen.findByText(t.fork.oldCopy);
+    await userEvent.click(screen.getByRole('button', { name: t.fork.alone }));
+    screen.getByRole('dialog', { name: t.fork.oldCopyTitle });
+    await userEvent.click(screen.getByRole('button', { name: t.fork.goOn }));
     expect(asked(fake, 'forkGroup')).toMatchObject([{ how: 'create' }]);
   });
 

@@ -24,14 +24,14 @@ test('the backup of a running app opens with its group, and commits again after 
   await app.kill();
 
   const restored = await launcher.open({ data: copy });
-  await restored.page.getByText(t.goingOn.oldCopy).waitFor();
+  await restored.page.getByText(t.fork.oldCopy).waitFor();
   await restored.say('after the restore');
   await restored.conversation.getByText('after the restore').waitFor();
   await expect.poll(() => restored.messages('final')).toEqual(['before the backup']);
   await restored.saveScreenshots('restored-backup');
-  await restored.page.getByRole('button', { name: t.goingOn.alone }).click();
-  await restored.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
+  await restored.page.getByRole('button', { name: t.fork.alone }).click();
+  await restored.page.getByRole('button', { name: t.fork.goOn, exact: true }).click();
   const both = ['before the backup', 'after the restore'];
   await expect.poll(() => restored.messages('final'), patient).toEqual(both);
-  await expect.poll(() => restored.page.getByText(t.goingOn.oldCopy).count()).toBe(0);
+  await expect.poll(() => restored.page.getByText(t.fork.oldCopy).count()).toBe(0);
 });

@@ -74,7 +74,7 @@ test('a recovery file brings the founder back on a new laptop, which goes on wit
   await fresh.saveScreenshots('recovery-lost-vote');
   await button(fresh, t.recovery.lostVote.goOn).click();
   await fresh.saveScreenshots('recovery-go-on');
-  await button(fresh, t.goingOn.goOn).click();
+  await button(fresh, t.fork.goOn).click();
   await fresh.page.getByText(t.recovery.lostVote.notice).waitFor({ state: 'detached' });
   await fresh.say('Dry again.');
   await fresh.conversation.locator('[data-seq]').getByText('Dry again.').waitFor();

@@ -72,7 +72,7 @@ test('the app offers no fork while a member may still return', async () => {
   for (const app of [back, carl]) {
     const shown = await app.page.innerText('body');
     expect(shown).toContain('Bill');
-    const { beside, offer, without } = t.goingOn;
+    const { beside, offer, without } = t.fork;
     for (const text of [offer, without(ANY), without(null), beside(ANY), beside(null)]) {
       expect(shown).not.toMatch(like(text));
     }
@@ -115,8 +115,8 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   const alone = await comeBack(ann, 'Ann');
   await alone.untilOpen();
   await alone.skewClock(-3 * DAY_MS);
-  await alone.page.getByRole('button', { name: t.goingOn.offer }).click();
-  await alone.page.getByRole('button', { name: t.goingOn.goOn, exact: true }).click();
+  await alone.page.getByRole('button', { name: t.fork.offer }).click();
+  await alone.page.getByRole('button', { name: t.fork.goOn, exact: true }).click();
   await alone.page.getByText(t.rows.forked('Ann')).waitFor();
   await alone.say('I go alone.');
   await alone.saveScreenshots('apart-gone-on');
@@ -127,11 +127,11 @@ test('a member who returns after a fork is asked to follow it, and has every mes
   await back.untilOpen();
   await back.advanceMonotonicClock(MISSING_MS);
   const asked = back.page.getByRole('alert').filter({
-    hasText: t.goingOn.without('Ann'),
+    hasText: t.fork.without('Ann'),
   });
   await asked.waitFor();
   await back.saveScreenshots('apart-asked');
-  await asked.getByRole('button', { name: t.goingOn.comeAlong }).click();
+  await asked.getByRole('button', { name: t.fork.comeAlong }).click();
   const all = ['Who comes along?', 'I go alone.', ...own];
   const told = t.rows.forked('Ann');
   for (const app of [alone, back]) {

@@ -13,13 +13,13 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const isRetired = useChat(needsRetiredVote);
   // A missing voter has returned.
   if (names === '' && !isStale && !isRetired) return null;
-  const words = isRetired ? t.recovery.lostVote.words : t.goingOn.words;
-  const title = isRetired ? t.recovery.lostVote.title : t.goingOn.title(names);
+  const words = isRetired ? t.recovery.lostVote.words : t.fork.words;
+  const title = isRetired ? t.recovery.lostVote.title : t.fork.title(names);
   return (
-    <Dialog title={isStale ? t.goingOn.oldCopyTitle : title} onClose={onClose}>
-      <p>{isStale ? t.goingOn.oldCopyWords : words}</p>
+    <Dialog title={isStale ? t.fork.oldCopyTitle : title} onClose={onClose}>
+      <p>{isStale ? t.fork.oldCopyWords : words}</p>
       <ConfirmButtons
-        label={t.goingOn.goOn}
+        label={t.fork.goOn}
         isDestructive
         onConfirm={() => forkGroup({ how: 'create' })}
         onClose={onClose}

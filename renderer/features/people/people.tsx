@@ -96,7 +96,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
                 className="link-button people-go-on"
                 onClick={() => openDialog({ kind: 'fork' })}
               >
-                {t.goingOn.offer}
+                {t.fork.offer}
               </button>
             )}
           </section>

@@ -51,13 +51,13 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         <Banner kind="forked">
           <div className="notice" role="alert">
             <TriangleAlert size={16} aria-hidden />
-            <p>{isPart ? t.goingOn.beside(by) : t.goingOn.without(by)}</p>
+            <p>{isPart ? t.fork.beside(by) : t.fork.without(by)}</p>
             <button
               type="button"
               className="button"
               onClick={() => void forkGroup({ how: 'follow' })}
             >
-              {t.goingOn.comeAlong}
+              {t.fork.comeAlong}
             </button>
           </div>
         </Banner>
@@ -89,9 +89,9 @@ function StaleNotice() {
     <Banner kind="old-copy">
       <div className="notice" role="status">
         <TriangleAlert size={16} aria-hidden />
-        <p>{t.goingOn.oldCopy}</p>
+        <p>{t.fork.oldCopy}</p>
         <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
-          {t.goingOn.alone}
+          {t.fork.alone}
         </button>
       </div>
     </Banner>

@@ -89,7 +89,7 @@ export const group = {
     done: 'Notiert. Alle, die jetzt in der Gruppe sind, haben ein Zeichen neben dem Namen.',
   },
 
-  goingOn: {
+  fork: {
     offer: 'Und wenn sie nie zurückkommen?',
     title: (names: string) => `Ohne ${names} weitermachen?`,
     words:

@@ -93,7 +93,7 @@ export const group = {
   },
 
   /** Forking a group that has lost its quorum for good. */
-  goingOn: {
+  fork: {
     offer: 'What if they never come back?',
     title: (names: string) => `Go on without ${names}?`,
     words:
