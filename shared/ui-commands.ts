@@ -20,7 +20,7 @@ const KEYS = {
   'previous-group': ['Alt+Up'],
   'new-group': ['Mod+N'],
   invite: ['Mod+Shift+N'],
-  ways: [],
+  diagnostics: [],
   'select-messages': ['Mod+Shift+A'],
   forward: [],
   mute: ['Mod+Shift+M'],

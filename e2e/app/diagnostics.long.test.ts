@@ -19,11 +19,11 @@ test('the window explains why members are unreachable, and opens the group to th
   await ben.quit();
   await app.page.getByRole('button', { name: t.header.invite }).first().click();
   await app.page.getByText(t.invite.more).click();
-  await app.page.getByRole('button', { name: t.ways.title }).click();
-  await expect.poll(() => found(app)).toContain(t.ways.answers['for-itself']('Ben'));
-  await expect.poll(() => found(app)).toContain(t.ways.onlyHere);
+  await app.page.getByRole('button', { name: t.diagnostics.title }).click();
+  await expect.poll(() => found(app)).toContain(t.diagnostics.answers['for-itself']('Ben'));
+  await expect.poll(() => found(app)).toContain(t.diagnostics.onlyHere);
   await app.saveScreenshots('ways');
   await app.page.getByRole('button', { name: t.invite.letIn }).click();
-  await expect.poll(() => found(app)).toContain(t.ways.nobodyToCall);
+  await expect.poll(() => found(app)).toContain(t.diagnostics.nobodyToCall);
   await app.saveScreenshots('ways-open');
 });

@@ -58,7 +58,7 @@ test('the diagnostics probe the relays, and an admin stays out and switches the 
   dropping.faults.drop = true;
   skewed.faults.clockOffsetMs = -86_400_000;
   await page.getByText(t.invite.more).click();
-  await page.getByRole('button', { name: t.ways.title }).click();
+  await page.getByRole('button', { name: t.diagnostics.title }).click();
   for (const probe of [
     { url: good.url, result: 'keeps' },
     { url: dropping.url, result: 'dropping' },

@@ -57,7 +57,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       );
     case 'topic':
       return phase.kind === 'open' && canSendToGroup(state.status);
-    case 'ways':
+    case 'diagnostics':
       return app.capabilities.listens && (phase.kind === 'open' || phase.kind === 'joining');
     case 'forward':
       return newestMessage(state) !== null && otherGroups(state).length > 0;

@@ -219,7 +219,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
       { ...talk(14, { status: status({ anywhere: 'on' }) }), invites: [inviteView({ link })] },
     );
   },
-  ways: () => {
+  diagnostics: () => {
     const place = '10.0.0.5:6001';
     const ben = {
       kind: 'not-linked',
@@ -228,7 +228,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
       places: [place],
       answer: 'silent',
     } as const;
-    return over({ kind: 'ways' }, { findings: [ben, { kind: 'only-here' }] });
+    return over({ kind: 'diagnostics' }, { findings: [ben, { kind: 'only-here' }] });
   },
   compare: () => over({ kind: 'compare' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),

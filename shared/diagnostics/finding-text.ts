@@ -5,29 +5,29 @@ import type { Texts } from '../i18n/en.ts';
 
 export function describeFinding(
   finding: Finding,
-  { invite, ways }: Pick<Texts, 'invite' | 'ways'>,
+  { invite, diagnostics }: Pick<Texts, 'invite' | 'diagnostics'>,
 ): string {
   switch (finding.kind) {
     case 'all-linked':
-      return ways.allLinked;
+      return diagnostics.allLinked;
     case 'alone':
-      return ways.alone;
+      return diagnostics.alone;
     case 'not-linked': {
-      const say: (who: string, place: string) => string = ways.answers[finding.answer];
+      const say: (who: string, place: string) => string = diagnostics.answers[finding.answer];
       return say(finding.who, finding.place);
     }
     case 'not-found':
-      return ways.notFound(finding.who);
+      return diagnostics.notFound(finding.who);
     case 'only-here':
-      return ways.onlyHere;
+      return diagnostics.onlyHere;
     case 'called':
-      return ways.called;
+      return diagnostics.called;
     case 'not-called':
-      return ways.notCalled;
+      return diagnostics.notCalled;
     case 'nobody-to-call':
-      return ways.nobodyToCall;
+      return diagnostics.nobodyToCall;
     case 'elsewhere-off':
-      return ways.elsewhereOff;
+      return diagnostics.elsewhereOff;
     case 'no-udp':
       return invite.reachability.blocked;
     default:
@@ -36,8 +36,11 @@ export function describeFinding(
 }
 
 /** Technical details for users who know networks; empty if there are none. */
-export function findingDetails(finding: Finding, { ways }: Pick<Texts, 'ways'>): string {
-  if ('port' in finding) return ways.port(finding.port);
+export function findingDetails(
+  finding: Finding,
+  { diagnostics }: Pick<Texts, 'diagnostics'>,
+): string {
+  if ('port' in finding) return diagnostics.port(finding.port);
   const places = finding.kind === 'not-linked' ? (finding.places ?? []) : [];
-  return places.length === 0 ? '' : ways.tried(places.join(', '));
+  return places.length === 0 ? '' : diagnostics.tried(places.join(', '));
 }

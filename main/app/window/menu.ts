@@ -91,7 +91,7 @@ function menuTemplate(
     {
       role: 'help',
       label: t.menu.help,
-      submenu: [...items('ways', 'shortcuts'), recording, report, openLicences, about],
+      submenu: [...items('diagnostics', 'shortcuts'), recording, report, openLicences, about],
     },
   ];
 }

@@ -173,7 +173,7 @@ export class SlashCommands {
   }
 
   async #check(peer: Peer): Promise<Lines> {
-    this.#print(`-- ${english.ways.testing}`);
+    this.#print(`-- ${english.diagnostics.testing}`);
     const [findings, ...probes] = await Promise.all([
       peer.diagnose(),
       peer.mailbox.probe(),

@@ -113,8 +113,12 @@ function Invitation({
       {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
         <div className="invite-others">
-          <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
-            {t.ways.title}
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog({ kind: 'diagnostics' })}
+          >
+            {t.diagnostics.title}
           </button>
         </div>
       </InviteOptions>

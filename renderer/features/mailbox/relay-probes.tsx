@@ -17,13 +17,13 @@ export function RelayProbes() {
   return (
     <div className="mailbox-probes" role="status">
       <p>{t.mailbox.probed(keeping, probes.length)}</p>
-      <ul className="ways">
+      <ul className="diagnostics">
         {probes.map((probe) => (
-          <li key={probe.url} className="ways-finding">
+          <li key={probe.url} className="diagnostics-finding">
             {probe.result === 'keeps' ? (
-              <Check className="ways-fine" size={18} aria-hidden />
+              <Check className="diagnostics-fine" size={18} aria-hidden />
             ) : (
-              <CircleAlert className="ways-trouble" size={18} aria-hidden />
+              <CircleAlert className="diagnostics-trouble" size={18} aria-hidden />
             )}
             {describeProbe(probe)}
           </li>

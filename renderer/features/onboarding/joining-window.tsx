@@ -281,8 +281,8 @@ function DiagnosticsButton() {
   const { listens } = useCapabilities();
   if (!listens) return null;
   return (
-    <button type="button" className="button" onClick={() => openDialog({ kind: 'ways' })}>
-      {t.ways.title}
+    <button type="button" className="button" onClick={() => openDialog({ kind: 'diagnostics' })}>
+      {t.diagnostics.title}
     </button>
   );
 }

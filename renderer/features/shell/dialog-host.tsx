@@ -105,7 +105,7 @@ function OpenDialog() {
       return <ConversationLightbox message={dialog.message} />;
     case 'update':
       return update === null ? null : <UpdateDialog update={update} onClose={close} />;
-    case 'ways':
+    case 'diagnostics':
       return <DiagnosticsDialog onClose={close} />;
     case 'name-group':
     case 'name-self':

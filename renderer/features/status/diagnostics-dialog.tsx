@@ -24,17 +24,17 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
   }, [mounted, runDiagnostics]);
   useEffect(() => void test(), [test]);
   return (
-    <Dialog title={t.ways.title} onClose={onClose}>
+    <Dialog title={t.diagnostics.title} onClose={onClose}>
       <div role="status">
         {findings === null ? (
-          <p className="ways-finding">
+          <p className="diagnostics-finding">
             <LoaderCircle className="spinner" size={18} aria-hidden />
-            {t.ways.testing}
+            {t.diagnostics.testing}
           </p>
         ) : (
-          <ul className="ways">
+          <ul className="diagnostics">
             {findings.map((finding) => (
-              <li key={JSON.stringify(finding)} className="ways-finding">
+              <li key={JSON.stringify(finding)} className="diagnostics-finding">
                 <Mark finding={finding} />
                 <div>
                   {describeFinding(finding, t)}
@@ -57,7 +57,7 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
             void test();
           }}
         >
-          {t.ways.again}
+          {t.diagnostics.again}
         </button>
         <button type="button" className="button button-primary" onClick={onClose}>
           {t.words.close}
@@ -69,18 +69,18 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
 
 function Mark({ finding: { kind } }: { readonly finding: Finding }) {
   if (kind === 'all-linked' || kind === 'called') {
-    return <Check className="ways-fine" size={18} aria-hidden />;
+    return <Check className="diagnostics-fine" size={18} aria-hidden />;
   }
   // Inconclusive: neither a failure nor a success.
   if (kind === 'alone' || kind === 'nobody-to-call') return <Info size={18} aria-hidden />;
-  return <CircleAlert className="ways-trouble" size={18} aria-hidden />;
+  return <CircleAlert className="diagnostics-trouble" size={18} aria-hidden />;
 }
 
 /** Technical details. */
 function Details({ words }: { readonly words: string }) {
   if (words === '') return null;
   return (
-    <details className="ways-details">
+    <details className="diagnostics-details">
       <summary>{t.words.details}</summary>
       <p className="field-hint">{words}</p>
     </details>
@@ -104,7 +104,7 @@ function FindingRemedy({
         <>
           <p className="field-hint">{t.invite.anywhereHint}</p>
           <Remedy
-            words={t.ways.letElsewhere}
+            words={t.diagnostics.letElsewhere}
             apply={() => reachAnywhere({ isOn: true })}
             onDone={onDone}
           />
@@ -149,8 +149,8 @@ function Command({ text }: { readonly text: string }) {
   const { copyText } = useActions();
   return (
     <>
-      <p className="field-hint">{t.ways.letIn}</p>
-      <div className="ways-command">
+      <p className="field-hint">{t.diagnostics.letIn}</p>
+      <div className="diagnostics-command">
         <code>{text}</code>
         <button type="button" className="button" onClick={() => void copyText({ text })}>
           <Copy size={16} aria-hidden />

@@ -38,7 +38,7 @@ export const app = {
     'previous-group': 'Vorige Gruppe',
     'new-group': 'Neue Gruppe …',
     invite: 'Leute einladen …',
-    ways: 'Warum klappt die Verbindung nicht?',
+    diagnostics: 'Warum klappt die Verbindung nicht?',
     'select-messages': 'Nachrichten auswählen',
     forward: 'Neueste Nachricht weiterleiten …',
     mute: 'Stummschaltung der Gruppe ein oder aus',

@@ -169,7 +169,7 @@ export const invite = {
     visibleOff: 'Du hast in den Einstellungen „Leute im selben Netz finden“ ausgeschaltet.',
   },
 
-  ways: {
+  diagnostics: {
     title: 'Warum klappt die Verbindung nicht?',
     testing:
       'Lockstep versucht, die anderen zu erreichen, und bittet jemanden, sich mit diesem Computer zu verbinden …',

@@ -38,7 +38,7 @@ export const app = {
     'previous-group': 'Previous group',
     'new-group': 'New group…',
     invite: 'Invite people…',
-    ways: 'Why can’t I connect?',
+    diagnostics: 'Why can’t I connect?',
     'select-messages': 'Select messages',
     forward: 'Forward the newest message…',
     mute: 'Mute or unmute this group',

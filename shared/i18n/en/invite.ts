@@ -178,7 +178,7 @@ export const invite = {
   },
 
   /** Findings of the connection diagnostics. */
-  ways: {
+  diagnostics: {
     title: 'Why can’t I connect?',
     testing: 'Trying to reach the others, and letting one of them call this computer…',
     again: 'Test again',
