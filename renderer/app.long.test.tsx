@@ -665,7 +665,7 @@ describe('the details panel', () => {
   });
 
   /** An app whose user invites people on the same network. */
-  const inviting = appView({ groups: [groupCard({ friends: 'here' })] });
+  const inviting = appView({ groups: [groupCard({ reach: 'here' })] });
 
   test('the invite dialog has the link, copies it, and closes', async () => {
     const fake = show({ app: inviting, snapshot: conversation() });
@@ -732,7 +732,7 @@ describe('the details panel', () => {
     const copy = () => screen.queryByRole('button', { name: 'Copy invitation' });
     expect(copy()).toBeNull();
     await userEvent.click(screen.getByRole('button', { name: /^Somewhere else/ }));
-    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', friends: 'elsewhere' }]);
+    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'elsewhere' }]);
     expect(await screen.findByText(/^Making your computer findable/)).toBeDefined();
     act(() => fake.emit('status-changed', status({ anywhere: 'blocked' })));
     expect(await screen.findByText(/^People elsewhere can’t find your computer/)).toBeDefined();
@@ -750,7 +750,7 @@ describe('the details panel', () => {
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     expect(await screen.findByText(words)).toBeDefined();
     await userEvent.click(screen.getByRole('button', { name: /^Here with me/ }));
-    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', friends: 'here' }]);
+    expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'here' }]);
     expect(asked(fake, 'showNearby')).toEqual([{ group: 'here', isOn: true }]);
     fake.answers.snapshot = conversation();
     fake.answers.invites = [wide];

@@ -907,7 +907,8 @@ describe('an open group', () => {
 
   test('becomes reachable from where the friends are, and stores the choice', async () => {
     const ref = await openGroup();
-    const place = (friends: 'here' | 'elsewhere') => manager.get(ref)?.setInviteReach({ friends });
+    const place = (friends: 'here' | 'elsewhere') =>
+      manager.get(ref)?.setInviteReach({ reach: friends });
     for (const [friends, options] of [
       ['here', { host: '0.0.0.0', anywhere: null }],
       ['elsewhere', { host: '0.0.0.0', anywhere: true }],
@@ -919,7 +920,7 @@ describe('an open group', () => {
       expect(await placed).toEqual(ok(null));
       await untilShown({ self: { host: '0.0.0.0' } });
       expect(node.options).toMatchObject(options);
-      expect(manager.get(ref)?.card().friends).toBe(friends);
+      expect(manager.get(ref)?.card().reach).toBe(friends);
     }
     // They can already connect.
     await place('here');

@@ -27,11 +27,11 @@ import type { Updates } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
 
 /** Timeout for a notification to show and for a worker to end, milliseconds. */
-const shutdownStepMs = 500;
+const SHUTDOWN_STEP_MS = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
-const handOverMs = 3_000;
+const HAND_OVER_MS = 3_000;
 /** Time for the renderer to turn the files that the user has sent into records, before the user is asked; milliseconds. */
-const sendingMs = 3_000;
+const SENDING_MS = 3_000;
 
 export interface ShutdownOptions {
   readonly manager: GroupManager;
@@ -127,7 +127,7 @@ function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOpt
 
 /** Lets the renderer finish the files that it is preparing or copying, and asks for confirmation if that takes long. */
 async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): Promise<boolean> {
-  if (sessionEnd.aborted || (await askRenderer(window, 'beforequit', sendingMs))) return true;
+  if (sessionEnd.aborted || (await askRenderer(window, 'beforequit', SENDING_MS))) return true;
   return sessionEnd.aborted || confirm(window, sessionEnd, unfinishedFilesWarning());
 }
 
@@ -202,7 +202,7 @@ async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Pr
   await Promise.all([manager.leave(), flushRenderer(window), explained]);
   store.flush();
   // Electron can crash if it exits while a worker is still running.
-  await withTimeout(views.close(), shutdownStepMs);
+  await withTimeout(views.close(), SHUTDOWN_STEP_MS);
   window.destroy();
   // The updated app may start before this one has exited.
   app.releaseSingleInstanceLock();
@@ -215,7 +215,7 @@ async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Pr
  * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
 async function flushRenderer(window: BrowserWindow): Promise<void> {
-  await askRenderer(window, 'pagehide', handOverMs);
+  await askRenderer(window, 'pagehide', HAND_OVER_MS);
 }
 
 /** Dispatches an event that collects the renderer's promises. Resolves with whether they have settled in time. */
@@ -266,7 +266,7 @@ async function showNotification(text: NotificationText, onShown?: () => void): P
       onShown?.();
       resolve();
     });
-    setTimeout(resolve, shutdownStepMs);
+    setTimeout(resolve, SHUTDOWN_STEP_MS);
   });
   notification.show();
   await shown;

@@ -205,7 +205,7 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
     unread: 0,
     mentions: 0,
     announced: null,
-    friends: null,
+    reach: null,
     joinedAt: 1,
     hasDraft: false,
     ...part,

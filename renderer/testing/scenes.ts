@@ -202,7 +202,7 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     };
     return over(
       { kind: 'invite' },
-      { app: appView({ groups: [groupCard({ friends: 'here' })], nearby }) },
+      { app: appView({ groups: [groupCard({ reach: 'here' })], nearby }) },
     );
   },
   'invite-elsewhere': () => {

@@ -146,7 +146,7 @@ export interface GroupCard {
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
   /** Where the group's invites must be usable; null until the user has said. */
-  readonly friends: InviteReach | null;
+  readonly reach: InviteReach | null;
   /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   /** `undecided` until the mailbox has been on, or its offer declined. Absent if this app stays out of every mailbox. */

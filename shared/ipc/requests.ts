@@ -121,7 +121,7 @@ export const GROUP_REQUESTS = {
     done,
   ),
   /** Sets how far invites must reach, and reopens the group if its network settings fall short. */
-  setInviteReach: inGroup({ friends: inviteReach }, formOutcome<null>),
+  setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
   dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
   /** Reopens the group listening on all interfaces. The choice persists. */

@@ -71,7 +71,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(stored?.pinnedAt !== undefined && { isPinned: true }),
     ...(stored?.isArchived === true && { isArchived: true }),
     ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
-    friends: stored?.friends ?? null,
+    reach: stored?.friends ?? null,
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',

@@ -278,9 +278,7 @@ export class GroupSession implements GroupHandlers {
     return this.opener.reopen();
   }
 
-  async setInviteReach({
-    friends: reach,
-  }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
+  async setInviteReach({ reach }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
     const opened = await this.#openTo(reach);
     if (opened.ok) {
       this.#options.store.setInviteReach(this.ref, reach);

@@ -67,7 +67,7 @@ test('without a site, the dialog says so and takes the address of one', async ()
 test('without a site, one click invites the phones in this Wi-Fi', async () => {
   const fake = await inviteElsewhere({ link: byMail });
   await press(t.phones.inviteHere);
-  expect(asked(fake, 'setInviteReach')).toMatchObject([{ args: { friends: 'here' } }]);
+  expect(asked(fake, 'setInviteReach')).toMatchObject([{ args: { reach: 'here' } }]);
 });
 
 function withTurnedAway() {

@@ -77,7 +77,7 @@ test('a join request shows its verification number, and a click admits the user'
 });
 
 test('a join request appears inside the open dialog, which then reports the join', async () => {
-  const fake = show({ app: appView({ groups: [groupCard({ friends: 'here' })] }) });
+  const fake = show({ app: appView({ groups: [groupCard({ reach: 'here' })] }) });
   await press('Invite');
   const asker = { id: 3, group: 'here', name: 'Edda', number: '4711' };
   act(() => fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, asker } }));
@@ -106,7 +106,7 @@ test('a group’s only member is reminded of the open invite, and can copy it ag
 
 test('diagnostics name each problem and offer its remedy', async () => {
   const fake = show({
-    app: appView({ groups: [groupCard({ friends: 'here' })] }),
+    app: appView({ groups: [groupCard({ reach: 'here' })] }),
     findings: [
       {
         ...{ kind: 'not-linked', who: 'Ben', place: '10.0.0.5:6001', answer: 'not-running' },

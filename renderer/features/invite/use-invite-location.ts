@@ -22,7 +22,7 @@ export function useInviteLocation(self: PeerProfile) {
     setChosen(where);
     setProblem('');
     setBusy(true);
-    const placed = await setInviteReach({ friends: where });
+    const placed = await setInviteReach({ reach: where });
     if (placed.ok && where === 'here') await showNearby({ isOn: true });
     if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ own: null }));
@@ -51,6 +51,6 @@ export function useInviteLocation(self: PeerProfile) {
 /** The stored answer, provided that the group is still reachable from that location. */
 function storedReach({ app, status }: ChatState, { host }: PeerProfile): InviteReach | null {
   const group = selectedGroup(app);
-  if (group?.friends === 'here' && reachOf([host]) !== 'computer') return 'here';
+  if (group?.reach === 'here' && reachOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';
 }
