@@ -1,8 +1,8 @@
 /** Photos between a phone and a computer that are never online together. */
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from 'vitest';
-import { sendPhoto } from '../../main/peer/mailbox/stories/testing/photos.ts';
-import { quit } from '../../main/peer/mailbox/stories/testing/world.ts';
+import { sendPhoto } from '../../main/peer/mailbox/scenarios/testing/photos.ts';
+import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
 import { axeViolations } from './axe.ts';

@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { quit } from '../../main/peer/mailbox/stories/testing/world.ts';
+import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { finalAt, linkOf } from '../../main/peer/node/testing/peers.ts';
 import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
 import { t } from '../../shared/i18n/texts.ts';

@@ -6,7 +6,7 @@ import { TestApp } from '../../main/peer/groups/devices/testing/apps.ts';
 import { untilChatting, writeTo } from '../../main/peer/groups/direct/testing/chats.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
-import { finalTexts, pendingTexts, quit } from '../../main/peer/mailbox/stories/testing/world.ts';
+import { finalTexts, pendingTexts, quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
 import {
   copyOfFolder,

@@ -24,7 +24,7 @@ import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
-import { finalTexts } from './stories/testing/world.ts';
+import { finalTexts } from './scenarios/testing/world.ts';
 
 const RELAYS = ['wss://a.invalid', 'wss://b.invalid'];
 

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { letPass, Person, quit } from '../mailbox/stories/testing/world.ts';
+import { letPass, Person, quit } from '../mailbox/scenarios/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../assembly/peer.ts';
 import type { PeerOptions } from '../node/peer-options.ts';

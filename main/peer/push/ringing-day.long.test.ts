@@ -1,7 +1,7 @@
 /** A seeded day of a club on real peers: phones that are never online together, and a laptop in the evening. */
 import { expect, test } from 'vitest';
 import { Random } from '../../../shared/random.ts';
-import { letPass, quit } from '../mailbox/stories/testing/world.ts';
+import { letPass, quit } from '../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../node/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { ringsAt } from './testing/phones.ts';

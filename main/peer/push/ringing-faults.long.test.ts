@@ -1,6 +1,6 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails. */
 import { expect, test } from 'vitest';
-import { quit } from '../mailbox/stories/testing/world.ts';
+import { quit } from '../mailbox/scenarios/testing/world.ts';
 import { linkOf, until } from '../node/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';

@@ -23,7 +23,7 @@ import {
   quit,
   requestToJoin,
   World,
-} from '../../mailbox/stories/testing/world.ts';
+} from '../../mailbox/scenarios/testing/world.ts';
 import { openSqliteLogStore } from '../../storage/sqlite-log-store.ts';
 import { Outbox } from '../commands/outbox.ts';
 import type { Peer } from '../../assembly/peer.ts';

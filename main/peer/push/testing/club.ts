@@ -5,7 +5,7 @@ import { startForwarder } from '../../../../web/forwarder/testing/start-forwarde
 import { forwardingTransport } from '../../../../web/peer/worker/forwarding-transport.ts';
 import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
 import type { PeerOptions } from '../../assembly/peer.ts';
-import { namesAt, quit, World } from '../../mailbox/stories/testing/world.ts';
+import { namesAt, quit, World } from '../../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../../node/testing/peers.ts';
 import { openLocalStore as openStore } from '../../storage/testing/local-store.ts';
 import { ringsAt, subscriptionOf } from './phones.ts';
