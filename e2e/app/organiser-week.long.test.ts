@@ -144,8 +144,8 @@ test.runIf(process.platform === 'linux')(
     await ada.hasDelivery(t.delivery.readBy(2, 3));
     const lastSeen = async (name) =>
       (await ada.textsOf('[data-peer]')).find((row) => row.includes(name));
-    await expect.poll(() => lastSeen('Mia')).toMatch(/last seen at 8:/);
-    await expect.poll(() => lastSeen('Ben')).toMatch(/last seen at 12:/);
+    await expect.poll(() => lastSeen('Mia')).toContain(t.people.lastSeen.today('8:'));
+    await expect.poll(() => lastSeen('Ben')).toContain(t.people.lastSeen.today('12:'));
     await ada.look('3-evening');
     await closeUnasked(ada.app);
 

@@ -59,7 +59,7 @@ import { ReadState } from './read-state.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
-import { OpenGroup } from './open-group.ts';
+import { OpenGroup } from './open/open-group.ts';
 import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-throttle.ts';
 

@@ -40,7 +40,7 @@ import {
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { OpenGroup } from '../open/open-group.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import { formErrorFor } from './form-errors.ts';
 import type { Prefill } from './onboarding-defaults.ts';

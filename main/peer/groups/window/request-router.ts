@@ -39,7 +39,7 @@ import {
 } from '../../../../shared/ipc/requests.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
-import type { OpenGroup } from '../open-group.ts';
+import type { OpenGroup } from '../open/open-group.ts';
 
 /** A group's handlers. `open` is null unless the group is open. */
 type AnsweringGroup = GroupHandlers & {

@@ -2,17 +2,17 @@
  * Handles the renderer's file requests for one open group. The renderer streams outgoing files in parts, and reads the
  * bytes of complete files. It never supplies a path.
  */
-import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
-import type { Answer, GroupArgs, FileHandlers } from '../../../shared/ipc/requests.ts';
-import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
-import type { Peer } from '../assembly/peer.ts';
-import type { FileImport } from '../files/import.ts';
-import { streamChunks, type CompleteFile } from '../files/complete-file.ts';
-import { localised, notReady } from './error-text.ts';
-import type { PeerHandle } from './peer-handle.ts';
+import { FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
+import type { Answer, GroupArgs, FileHandlers } from '../../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { Attachment } from '../../../../shared/record/attachment.ts';
+import type { Peer } from '../../assembly/peer.ts';
+import type { FileImport } from '../../files/import.ts';
+import { streamChunks, type CompleteFile } from '../../files/complete-file.ts';
+import { localised, notReady } from '../error-text.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 
 export class GroupFiles implements FileHandlers {
   readonly #peer: PeerHandle;

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createLogger } from '../../platform/logger.ts';
-import { openSettingsStore } from './settings-store.ts';
-import { createGroupFixture } from './testing/group-fixture.ts';
-import { FakeNode, ready } from './testing/fake-node.ts';
+import { createLogger } from '../../../platform/logger.ts';
+import { openSettingsStore } from '../settings-store.ts';
+import { createGroupFixture } from '../testing/group-fixture.ts';
+import { FakeNode, ready } from '../testing/fake-node.ts';
 
 test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));

@@ -1,18 +1,18 @@
 /** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
-import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs, QueryHandlers } from '../../../shared/ipc/requests.ts';
-import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { displayNamesOf } from '../../../shared/names.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { pendingHidingsOf } from '../../../shared/view/changes.ts';
-import { explainGap, GAP_READ_MAX } from '../../../shared/view/gap.ts';
-import { pictureReadersOf } from '../group-info/picture-readers.ts';
-import { type ExportSource, withPending } from '../view/export-source.ts';
-import type { Conversation } from './conversation.ts';
-import { notReady } from './error-text.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import type { Answer, GroupArgs, QueryHandlers } from '../../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../../shared/model.ts';
+import { displayNamesOf } from '../../../../shared/names.ts';
+import type { Attachment } from '../../../../shared/record/attachment.ts';
+import { ok, type Result } from '../../../../shared/result.ts';
+import { pendingHidingsOf } from '../../../../shared/view/changes.ts';
+import { explainGap, GAP_READ_MAX } from '../../../../shared/view/gap.ts';
+import { pictureReadersOf } from '../../group-info/picture-readers.ts';
+import { type ExportSource, withPending } from '../../view/export-source.ts';
+import type { Conversation } from '../conversation.ts';
+import { notReady } from '../error-text.ts';
 import type { GroupFiles } from './group-files.ts';
-import type { PeerHandle } from './peer-handle.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 
 export interface ConversationQueriesOptions {
   readonly peer: PeerHandle;

@@ -1,8 +1,8 @@
 /** Verification of the members' keys by comparing the group's safety number. */
-import type { Answer, GroupArgs, SafetyNumberHandlers } from '../../../shared/ipc/requests.ts';
-import { isAdmittedMember, type PeerKey } from '../../../shared/model.ts';
-import { personsOf } from '../../../shared/persons.ts';
-import type { PeerHandle } from './peer-handle.ts';
+import type { Answer, GroupArgs, SafetyNumberHandlers } from '../../../../shared/ipc/requests.ts';
+import { isAdmittedMember, type PeerKey } from '../../../../shared/model.ts';
+import { personsOf } from '../../../../shared/persons.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 
 export interface KeyVerificationOptions {
   readonly peer: PeerHandle;

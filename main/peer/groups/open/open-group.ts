@@ -1,13 +1,13 @@
 /** What a group offers only while it is open: the peer's commands, and the handlers of the requests that need a peer. */
-import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
-import type { Peer } from '../assembly/peer.ts';
+import type { PeerError } from '../../../../shared/model.ts';
+import type { Result } from '../../../../shared/result.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { ConversationQueries, type ConversationQueriesOptions } from './conversation-queries.ts';
-import { localised } from './error-text.ts';
+import { localised } from '../error-text.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesOptions } from './group-invites.ts';
 import { KeyVerification, type KeyVerificationOptions } from './key-verification.ts';
-import type { PeerHandle } from './peer-handle.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 
 type OpenGroupOptions = Omit<ConversationQueriesOptions, 'files'> &
   GroupInvitesOptions &
