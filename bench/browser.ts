@@ -39,10 +39,8 @@ if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'i
   process.exit(2);
 }
 
-declare global {
-  /** Set by {@link watchFor}. */
-  var shownAfterMs: Promise<number>;
-}
+/** A global of the page, set by {@link watchFor}. */
+declare const shownAfterMs: Promise<number>;
 
 /**
  * Runs in each new page: the time from its navigation, or from a touch, to the first frame with this text and a field to
@@ -51,7 +49,7 @@ declare global {
 function watchFor(text: string): void {
   let begun = 0;
   addEventListener('touchstart', ({ timeStamp }) => (begun = timeStamp), { once: true });
-  globalThis.shownAfterMs = new Promise((done) => {
+  const shown = new Promise<number>((done) => {
     const observer = new MutationObserver(() => {
       if (document.querySelector('[role=log]')?.textContent.includes(text) !== true) return;
       if (document.querySelector('textarea:enabled') === null) return;
@@ -60,6 +58,7 @@ function watchFor(text: string): void {
     });
     observer.observe(document, { childList: true, subtree: true });
   });
+  Object.assign(globalThis, { shownAfterMs: shown });
 }
 
 const launcher = new AppLauncher();
