@@ -72,7 +72,7 @@ test('an own message is pending, then provisional, then final, and appears once'
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
-  const ordered = applyEvent(accepted, { kind: 'message-provisional', payload: { ...mine, n: 1 } });
+  const ordered = applyEvent(accepted, { kind: 'message-pending', payload: { ...mine, n: 1 } });
   expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
   expect(texts(done)).toEqual(['final message 1', 'final hello']);
@@ -129,7 +129,7 @@ describe('the unread divider', () => {
       'a provisional message from another member counts once',
       [
         {
-          kind: 'message-provisional',
+          kind: 'message-pending',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         final(3, { id: 'y' }),
@@ -141,7 +141,7 @@ describe('the unread divider', () => {
       [
         lookAt,
         {
-          kind: 'message-provisional',
+          kind: 'message-pending',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         lookAway,
@@ -203,7 +203,7 @@ describe('the unread divider', () => {
     const letter = (id: string, sentAt: number, by = 2) =>
       waitingMessage(id, { author: keyOf(by), id, sentAt });
     const mail = (id: string, sentAt: number, by = 2): ChatEvent => ({
-      kind: 'message-provisional',
+      kind: 'message-pending',
       payload: letter(id, sentAt, by),
     });
     const [here, away, back] = [
@@ -313,7 +313,7 @@ describe('the unread divider', () => {
 
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
-    const { attention } = after(opened(0, 0), { kind: 'message-provisional', payload });
+    const { attention } = after(opened(0, 0), { kind: 'message-pending', payload });
     expect(attention).toMatchObject({ dividerPlace: null, unseen: 0 });
   });
 
@@ -385,7 +385,7 @@ describe('the unread divider', () => {
         opened(9, 9),
         lookAt,
         {
-          kind: 'message-provisional',
+          kind: 'message-pending',
           payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
         },
         final(10, { id: 'y' }),

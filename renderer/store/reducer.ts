@@ -176,10 +176,10 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, deliveries: event.payload };
     case 'message-accepted':
       return applyAccepted(state, event.payload);
-    case 'message-provisional':
-      return applyOrdered(state, [event.payload]);
-    case 'messages-provisional':
-      return applyOrdered(state, event.payload);
+    case 'message-pending':
+      return applyPendingMessages(state, [event.payload]);
+    case 'messages-pending':
+      return applyPendingMessages(state, event.payload);
     case 'rows-changed':
       return applyRows(state, event.payload);
     case 'file-changed':
@@ -460,7 +460,7 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   });
 }
 
-function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): ChatState {
+function applyPendingMessages(state: ChatState, messages: readonly PendingMessage[]): ChatState {
   const conversation = withPendingMessages(state.conversation, messages);
   const self = userIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
@@ -471,7 +471,7 @@ function applyOrdered(state: ChatState, messages: readonly PendingMessage[]): Ch
       !known.has(row.id) &&
       !(row.isDetached === true && isHistory(state, row)),
   );
-  const next = attentionAfterOrdered(state, arrived);
+  const next = attentionAfterPending(state, arrived);
   const attention = withDividerPlaced(next, conversation, { before: state, self, arrived });
   return { ...state, conversation, attention };
 }
@@ -498,7 +498,7 @@ function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number):
   return sentAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
 }
 
-function attentionAfterOrdered(
+function attentionAfterPending(
   state: ChatState,
   incoming: readonly PendingMessageRow[],
 ): AttentionState {

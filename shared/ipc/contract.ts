@@ -615,9 +615,10 @@ interface GroupEvents {
   'phase-changed': GroupPhase;
   /** Own message stored; shown as pending at once. */
   'message-accepted': PendingMessage;
-  'message-provisional': PendingMessage;
-  /** Adjacent `message-provisional` events of one frame. */
-  'messages-provisional': readonly PendingMessage[];
+  /** A pending message got a provisional position, came by mail, or is detached. */
+  'message-pending': PendingMessage;
+  /** Adjacent `message-pending` events of one frame. */
+  'messages-pending': readonly PendingMessage[];
   'rows-changed': RowsChange;
   'status-changed': PeerStatus;
   'presence-changed': PresenceView;

@@ -97,7 +97,7 @@ export class EventTranslator {
     if (this.#group.phase.kind !== 'open' || message === null) return;
     if (this.#group.readMarkSync.isSentElsewhere(message))
       this.#group.readMarkSync.onSentElsewhere();
-    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-provisional';
+    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-pending';
     this.#options.emit({ kind, payload: message });
     if (event.kind === 'accepted' && message.payload.kind === 'text') this.#group.marks.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.

@@ -21,7 +21,7 @@ export interface MessageListingsOptions {
 /** The events after which a listing may differ. */
 const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
-  'message-provisional',
+  'message-pending',
   'phase-changed',
   'rows-changed',
   'saved-changed',

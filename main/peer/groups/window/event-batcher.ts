@@ -48,22 +48,22 @@ export class EventBatcher {
     this.#flushedAt = performance.now();
     const events = this.#queue;
     this.#queue = [];
-    for (const event of withOrderedMerged(events)) this.#send(event);
+    for (const event of mergePendingEvents(events)) this.#send(event);
   }
 }
 
 /** A backlog brings thousands of pending messages at once, and the renderer sorts and folds all of them for each event. */
-function* withOrderedMerged(events: readonly RendererEvent[]): Generator<RendererEvent> {
+function* mergePendingEvents(events: readonly RendererEvent[]): Generator<RendererEvent> {
   let run: PendingMessage[] = [];
   for (const [at, event] of events.entries()) {
-    if (event.kind !== 'message-provisional') {
+    if (event.kind !== 'message-pending') {
       yield event;
       continue;
     }
     const [{ group, payload }, next] = [event, events[at + 1]];
     run.push(payload);
-    if (next?.kind === 'message-provisional' && next.group === group) continue;
-    yield run.length === 1 ? event : { kind: 'messages-provisional', group, payload: run };
+    if (next?.kind === 'message-pending' && next.group === group) continue;
+    yield run.length === 1 ? event : { kind: 'messages-pending', group, payload: run };
     run = [];
   }
 }

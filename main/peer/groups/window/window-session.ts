@@ -58,7 +58,7 @@ const ALARM_MAX_MS = 2 ** 30;
 /** Events after which the counts in the peer's status have changed without a status event. */
 const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
-  'message-provisional',
+  'message-pending',
   'rows-changed',
 ]);
 
