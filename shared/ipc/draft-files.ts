@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
 import { THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
-import { integer, line, listOf, place, topic } from './schemas.ts';
+import { integer, line, listOf, positiveInteger, topic } from './schemas.ts';
 
 /**
  * Total bytes of draft attachments that are persisted; voice recordings may exceed it. Of other files only the name is
@@ -13,7 +13,7 @@ export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
 /** The metadata stored with the content. */
 export const draftFile = {
   /** Chosen by the renderer. Later files have higher keys. */
-  key: place,
+  key: positiveInteger,
   topic: v.optional(topic),
   name: line,
   type: line,

@@ -60,6 +60,7 @@ import {
   newOption,
   option,
   place,
+  positiveInteger,
   settings,
   text,
   topic,
@@ -370,7 +371,7 @@ export const QUERY_REQUESTS = {
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */
-  findPlace: inGroup({ seq: place, topic: v.optional(topic) }, (): Place => 1),
+  findPlace: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): Place => 1),
 };
 
 /** Sending and downloading attachments in an open group; handled by main/peer/groups/group-files.ts. */
@@ -466,7 +467,7 @@ export const NEARBY_REQUESTS = {
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
   /** Accepts or rejects a join request. */
-  answerJoinRequest: ask({ asker: place, isWelcome: v.boolean() }, done),
+  answerJoinRequest: ask({ asker: positiveInteger, isWelcome: v.boolean() }, done),
 };
 
 /**
@@ -494,13 +495,16 @@ export const SYSTEM_REQUESTS = {
   /** Stores or updates the metadata of a draft's attachment. False if the write fails. */
   keepDraftFile: inGroup(draftFile, (): boolean => false),
   /** Appends bytes to a draft's attachment. False if they exceed the limit, or the disk is nearly full. */
-  addToDraftFile: inGroup({ key: place, bytes: bytes(FILE_CHUNK_BYTES) }, (): boolean => false),
+  addToDraftFile: inGroup(
+    { key: positiveInteger, bytes: bytes(FILE_CHUNK_BYTES) },
+    (): boolean => false,
+  ),
   /** Reads one chunk of a draft's attachment from this offset. */
   readDraftFile: inGroup(
-    { key: place, at: integer(0, Number.MAX_SAFE_INTEGER) },
+    { key: positiveInteger, at: integer(0, Number.MAX_SAFE_INTEGER) },
     orNull<Uint8Array>,
   ),
-  dropDraftFile: inGroup({ key: place }, done),
+  dropDraftFile: inGroup({ key: positiveInteger }, done),
   /** The draft attachments of all groups, oldest first. */
   getDraftFiles: ask({}, orNone<StoredDraftFile>),
   /** Puts a picture on the clipboard: four bytes for each pixel, as `nativeImage.createFromBitmap` takes them. */

@@ -30,8 +30,9 @@ export function integer(min: number, max: number) {
   return v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
 }
 
-/** A positive integer, such as a row position or a sequence number. */
-export const place = integer(1, Number.MAX_SAFE_INTEGER);
+export const positiveInteger = integer(1, Number.MAX_SAFE_INTEGER);
+/** The position of a row. */
+export const place = positiveInteger;
 
 /** A byte array sent in one IPC message. */
 export function bytes(max: number) {
