@@ -467,7 +467,7 @@ export const NEARBY_REQUESTS = {
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
   /** Accepts or rejects a join request. */
-  answerJoinRequest: ask({ asker: positiveInteger, isWelcome: v.boolean() }, done),
+  answerJoinRequest: ask({ asker: positiveInteger, isAccepted: v.boolean() }, done),
 };
 
 /**

@@ -112,7 +112,10 @@ export function isOnServer(mail: FileMail | null | undefined): boolean {
 export const INVITE_GRACE_MS = 3 * 86_400_000;
 
 /** Whether an invite is usable, or has ended within the grace. */
-export function admitsByMail(invite: Parameters<typeof isInviteUsable>[0], now: number): boolean {
+export function isUsableWithinGrace(
+  invite: Parameters<typeof isInviteUsable>[0],
+  now: number,
+): boolean {
   return isInviteUsable(invite, now - INVITE_GRACE_MS);
 }
 

@@ -34,10 +34,13 @@ test('an interim admin appoints only interim admins, and cannot act against an a
   const { admins, branches } = goneOnTwice();
   admins.appoint(ben, dan, 12);
   expect(admins.isAdmin(dan, 12)).toBe(true);
-  expect([founder, dan].map((who) => admins.mayDismiss(ben, who, 13))).toEqual([false, true]);
+  expect([founder, dan].map((who) => admins.mayRemoveOrDemote(ben, who, 13))).toEqual([
+    false,
+    true,
+  ]);
   branches.noteVoters(15, [ben, dan, founder]);
   expect([...admins.all(15)]).toEqual([founder]);
-  expect(admins.mayDismiss(founder, ben, 16)).toBe(true);
+  expect(admins.mayRemoveOrDemote(founder, ben, 16)).toBe(true);
 });
 
 test('an admin who forks the group stays an admin, regardless of who joins the fork', () => {
@@ -47,7 +50,7 @@ test('an admin who forks the group stays an admin, regardless of who joins the f
   branches.noteVoters(10, [ben]);
   branches.noteVoters(12, [ben, founder]);
   expect([...admins.all(12)].toSorted()).toEqual([founder, ben].toSorted());
-  expect(admins.mayDismiss(ben, founder, 12)).toBe(true);
+  expect(admins.mayRemoveOrDemote(ben, founder, 12)).toBe(true);
   // A member who was dismissed before forking the group is only an interim admin.
   const again = Admins.of(founder, branches);
   again.dismiss(ben, 5);

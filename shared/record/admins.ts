@@ -102,7 +102,7 @@ export class Admins {
   }
 
   /** Whether admin `by` may remove or dismiss `who`. */
-  mayDismiss(by: PersonKey, who: PersonKey, seq: Seq): boolean {
+  mayRemoveOrDemote(by: PersonKey, who: PersonKey, seq: Seq): boolean {
     return this.isAdmin(by, seq) && this.#rankOf(by, seq) <= this.#rankOf(who, seq);
   }
 

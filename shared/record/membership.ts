@@ -3,7 +3,7 @@
  * signs its own public key with it. So every peer can verify who invited whom, and an invite is useless without its
  * link.
  *
- *     invite        public key 32 · until 8 · uses 2 · mark 8 · signature of its maker 64
+ *     invite        public key 32 · until 8 · uses 2 · nonce 8 · signature of its maker 64
  *     admission     maker 32 · public key 32 · until 8 · uses 2 · signature of its maker 64
  *                   · joining peer 32 · signature with the private key 64
  *     revocation    public key 32
@@ -55,11 +55,11 @@ export interface Admission {
 
 /** An invite as its maker records it. */
 export type MadeInvite = Omit<Invite, 'maker'> & {
-  /** A nonce from which the maker derives the invite's private key: see `keys/invite.ts`. */
-  readonly mark: Uint8Array;
+  /** Random bytes from which the maker derives the invite's private key: see `keys/invite.ts`. */
+  readonly nonce: Uint8Array;
 };
 
-/** Length of {@link MadeInvite.mark}. */
+/** Length of {@link MadeInvite.nonce}. */
 export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
@@ -139,7 +139,7 @@ export function admissionTypeOf({ invite }: Admission): number {
 export function encodeInvite(invite: MadeInvite): Uint8Array {
   writer.reset();
   writeTerms(writer, invite);
-  writer.bytes(invite.mark);
+  writer.bytes(invite.nonce);
   writer.bytes(invite.signature);
   return writer.take();
 }
@@ -148,7 +148,7 @@ export function encodeInvite(invite: MadeInvite): Uint8Array {
 export function decodeInvite(content: Uint8Array): MadeInvite | null {
   return decodeWhole(content, (r) => ({
     ...readTerms(r),
-    mark: r.bytes(INVITE_NONCE_BYTES),
+    nonce: r.bytes(INVITE_NONCE_BYTES),
     signature: r.bytes(SIGNATURE_BYTES),
   }));
 }

@@ -26,7 +26,7 @@ export interface AdmittedMember {
 /** An invite with its use count and revocation state. */
 export interface InviteState extends Invite {
   /** See {@link MadeInvite}; null if the invite is known only from admissions that used it. */
-  readonly mark: Uint8Array | null;
+  readonly nonce: Uint8Array | null;
   /** The `sentAt` of the invite's record. */
   readonly madeAt?: number;
   readonly used: number;
@@ -163,12 +163,12 @@ export class RosterState {
   }
 
   #recordInvite({ author, sentAt }: Message, made: MadeInvite): void {
-    const { device, key, mark, signature, until, uses } = made;
+    const { device, key, nonce, signature, until, uses } = made;
     const known = this.invites.get(key);
     // No member can take over a device invite, or undo its revocation.
     if (
       known?.device !== undefined &&
-      (known.mark !== null || known.maker !== author || known.isRevoked)
+      (known.nonce !== null || known.maker !== author || known.isRevoked)
     )
       return;
     const invite = {
@@ -180,7 +180,7 @@ export class RosterState {
       madeAt: sentAt,
       ...(device && { device }),
     };
-    this.invites.set(key, { ...invite, mark, used: known?.used ?? 0, isRevoked: false });
+    this.invites.set(key, { ...invite, nonce, used: known?.used ?? 0, isRevoked: false });
   }
 
   #admit(
@@ -190,7 +190,7 @@ export class RosterState {
     const { invite, who } = admission;
     if (this.admittedDevices.has(who)) return;
     if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
-    const unrecorded = { ...invite, mark: null, used: 0, isRevoked: false };
+    const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
     const person = invite.device === undefined ? who : this.personOf(invite.maker);
@@ -228,7 +228,7 @@ export class RosterState {
   /** Whether the device `by` may remove the person of `who` with a message at this seq. */
   mayRemove(by: PeerKey, who: PeerKey, seq: Seq): boolean {
     if (!this.isMember(by) || !this.hasPersonOf(who)) return false;
-    return this.ranks.mayDismiss(this.personOf(by), this.personOf(who), seq);
+    return this.ranks.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
   }
 
   /** Also revokes the device link that admitted the device, and its invites except recorded recovery invites. */
@@ -257,7 +257,7 @@ export class RosterState {
       this.ranks.appoint(author, person, seq);
       this.proofs.set(person, by);
       this.#admins = null;
-    } else if (this.ranks.mayDismiss(author, person, seq)) {
+    } else if (this.ranks.mayRemoveOrDemote(author, person, seq)) {
       this.#dismiss(person, seq);
     }
   }
@@ -295,6 +295,6 @@ export class RosterState {
 }
 
 /** A recovery invite must be in the log, because the thief of a retired device could sign a new one at any time. */
-function isRecordedRecovery({ device, mark }: InviteState): boolean {
-  return device === 'recovery' && mark !== null;
+function isRecordedRecovery({ device, nonce }: InviteState): boolean {
+  return device === 'recovery' && nonce !== null;
 }

@@ -72,7 +72,7 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
   ['made by a removed member', () => [removes(1, ben)], { maker: ben }],
 ])('rejects an invite %s', (_what, before, terms) => {
   const { maker, ...invite } = inviteBy(ada, terms);
-  const made = act(1, INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) }));
+  const made = act(1, INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
   roster.applyCommitted(admits(1, cleo, { ...invite, maker }));
   expect(roster.isMember(cleo)).toBe(false);

@@ -228,7 +228,7 @@ export class Roster {
   }
 
   /** Whether the device `by` may remove the person of `who`, or dismiss them as an admin. */
-  mayDismiss(by: PeerKey, who: PeerKey): boolean {
+  mayRemoveOrDemote(by: PeerKey, who: PeerKey): boolean {
     return this.#current.mayRemove(by, who, PENDING_SEQ);
   }
 

@@ -76,7 +76,7 @@ const signatures = new RecordVerifier(group);
 export function devices(): FuzzTarget {
   const person = laptop.publicKey;
   const valid = [
-    unsigned(DEVICE_INVITE, encodeInvite({ ...invite, mark: new Uint8Array(8) })),
+    unsigned(DEVICE_INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) })),
     unsigned(DEVICE_ADMISSION, encodeAdmission(admission)),
     unsigned(RETIREMENT, encodeKey(phone.publicKey)),
     deletion.body,

@@ -42,7 +42,7 @@ interface PendingJoinRequest {
   readonly id: number;
   readonly group: GroupRef;
   readonly asker: JoinRequester;
-  readonly answer: (isWelcome: boolean) => void;
+  readonly answer: (isAccepted: boolean) => void;
 }
 
 export class AppDiscovery {
@@ -167,8 +167,8 @@ export class AppDiscovery {
   }
 
   /** Accepts or refuses a pending join request. */
-  answer(id: number, isWelcome: boolean): void {
-    this.#waiting.find((each) => each.id === id)?.answer(isWelcome);
+  answer(id: number, isAccepted: boolean): void {
+    this.#waiting.find((each) => each.id === id)?.answer(isAccepted);
   }
 
   async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
@@ -177,14 +177,14 @@ export class AppDiscovery {
     this.#lastId += 1;
     const id = this.#lastId;
     this.#options.asked(group, sanitizeLine(asker.name));
-    const isWelcome = await new Promise<boolean>((answer) => {
+    const isAccepted = await new Promise<boolean>((answer) => {
       this.#waiting = [...this.#waiting, { id, group, asker, answer }];
       void asker.gone.then(() => answer(false));
       this.#options.changed();
     });
     this.#waiting = this.#waiting.filter((each) => each.id !== id);
     this.#options.changed();
-    return isWelcome ? this.#options.inviteTo(group) : null;
+    return isAccepted ? this.#options.inviteTo(group) : null;
   }
 
   /** Sends a join request to a visible group. Its progress appears in {@link view}. */

@@ -78,9 +78,9 @@ export type InviteLimits = Pick<Invite, 'device' | 'until' | 'uses'>;
 
 /** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
 export function createInvite(maker: Identity, { device, until, uses }: InviteLimits): MadeInvite {
-  const mark = secureRandomBytes(INVITE_NONCE_BYTES);
-  const terms = { key: pairOf(maker, mark).publicKey, ...(device && { device }), until, uses };
-  return { ...terms, mark, signature: maker.sign(inviteSignedBytes(terms)) };
+  const nonce = secureRandomBytes(INVITE_NONCE_BYTES);
+  const terms = { key: pairOf(maker, nonce).publicKey, ...(device && { device }), until, uses };
+  return { ...terms, nonce, signature: maker.sign(inviteSignedBytes(terms)) };
 }
 
 /**
@@ -95,24 +95,24 @@ export function createRecoveryInvite(
   const terms = { key, device: 'recovery' as const, until, uses };
   const signed = { ...terms, signature: maker.sign(inviteSignedBytes(terms)) };
   return {
-    made: { ...signed, mark: new Uint8Array(INVITE_NONCE_BYTES) },
+    made: { ...signed, nonce: new Uint8Array(INVITE_NONCE_BYTES) },
     ticket: { invite: { ...signed, maker: maker.publicKey }, privateKey },
   };
 }
 
 /**
  * Restores the private key of an own invite. It is stored nowhere: it is derived from the creator's identity and the
- * invite's random `mark`.
+ * invite's random `nonce`.
  */
 export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
   const { device, key, signature, until, uses } = made;
   const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
-  return { invite, privateKey: pairOf(maker, made.mark).privateKey };
+  return { invite, privateKey: pairOf(maker, made.nonce).privateKey };
 }
 
-function pairOf(maker: Identity, mark: Uint8Array): Identity {
+function pairOf(maker: Identity, nonce: Uint8Array): Identity {
   return identityFromPrivateKey(
-    hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), mark)),
+    hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), nonce)),
   );
 }
 

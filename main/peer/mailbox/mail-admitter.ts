@@ -1,6 +1,6 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
 import { turnMsOf } from '../../../shared/mailbox/planner.ts';
-import { admitsByMail, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
@@ -89,7 +89,7 @@ export class MailAdmitter {
         until === 0 || until > wall - (maker === group.self ? OWN_WATCH_MS : INVITE_GRACE_MS),
     );
     const open = unexpired.filter(
-      (one) => admitsByMail(one, wall) && roster?.isBacked(one) === true,
+      (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,
     );
     this.#open = new Set(open.map(({ key }) => key));
     const ended = unexpired.filter(({ key }) => !this.#open.has(key));

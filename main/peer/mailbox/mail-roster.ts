@@ -3,7 +3,7 @@ import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { GroupView } from '../../../shared/mailbox/state.ts';
-import { admitsByMail } from '../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import { uncommittedOf } from '../node/history.ts';
@@ -95,7 +95,7 @@ export class MailRoster {
     const pending = () => (core.replica === null ? [] : uncommittedOf(core.replica.inspect()));
     const wall = wallNow();
     const open = [...(roster?.invites.values() ?? [])].filter(
-      (one) => admitsByMail(one, wall) && roster?.isBacked(one) === true,
+      (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,
     );
     return {
       replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),

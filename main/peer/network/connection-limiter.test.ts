@@ -30,9 +30,9 @@ test('over the per-source limit, only that source’s oldest connection is evict
 test('a released slot is free again', () => {
   const { enter, sentAway } = setUp();
   for (let i = 0; i < HANDSHAKES_A_SECOND_PER_SOURCE; i++) {
-    const guest = enter('10.0.0.2');
-    guest?.release();
-    guest?.release();
+    const slot = enter('10.0.0.2');
+    slot?.release();
+    slot?.release();
   }
   expect(sentAway).toEqual([]);
 });
@@ -96,9 +96,9 @@ test('sources that send many bytes before authenticating are admitted less often
     let count = 0;
     for (let n = 0; n < 10_000; n++) {
       clock.now += 1;
-      const guest = enter(`10.0.0.${n % 100}`);
-      guest?.release(bytes);
-      if (guest !== null) count++;
+      const slot = enter(`10.0.0.${n % 100}`);
+      slot?.release(bytes);
+      if (slot !== null) count++;
     }
     return count;
   };

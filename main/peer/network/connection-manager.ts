@@ -109,7 +109,7 @@ class ConnectionManager implements Connections {
     this.#group = options.group;
     this.#relay = new Relay({
       enter: (from, close) => this.#enter(from, close),
-      accepted: (channel, guest) => this.#accept(channel, guest),
+      accepted: (channel, slot) => this.#accept(channel, slot),
       send: (to, frame) => this.#links.get(to)?.connection.send(frame),
       hasRoom: (to) => this.#links.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
@@ -157,7 +157,7 @@ class ConnectionManager implements Connections {
     const { hostMissing } = this.#options.handlers;
     const listening = await this.#transport.listen(at, {
       enter: (from, close) => this.#enter(from, close),
-      accepted: (channel, guest) => this.#accept(channel, guest),
+      accepted: (channel, slot) => this.#accept(channel, slot),
       found: (isFound, missing) => this.#found(isFound, missing),
       moved: (address) => this.#moved(address),
       failed: (why) => this.#options.log.error('listener-failed', { why }),
@@ -169,7 +169,7 @@ class ConnectionManager implements Connections {
     this.#stopWatching = watches.add(() => this.#checkIdle());
     this.#detachFromPages = this.#options.pages?.({
       keys: () => this.#keys('acceptor'),
-      accepted: (channel, guest) => this.#accept(channel, guest),
+      accepted: (channel, slot) => this.#accept(channel, slot),
     });
     this.#calls.start();
     return ok(this.#listening);
@@ -333,9 +333,9 @@ class ConnectionManager implements Connections {
     return this.#closing === null ? this.#limiter.enter(from, close) : null;
   }
 
-  #accept(channel: Channel, guest: LimiterSlot): void {
+  #accept(channel: Channel, slot: LimiterSlot): void {
     const connection = this.#connect(channel, 'acceptor');
-    if (connection !== null) this.#slots.set(connection, guest);
+    if (connection !== null) this.#slots.set(connection, slot);
   }
 
   /** Returns null, and closes the channel, during shutdown. */
@@ -581,7 +581,7 @@ class ConnectionManager implements Connections {
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
     const arrival = ending.proven ? this.#arrivalOf(connection) : null;
-    const proven = arrival !== null && this.#options.belongs(arrival);
+    const proven = arrival !== null && this.#options.hasMembershipProof(arrival);
     const seed = this.#calls.isToSeed(connection);
     const about = { by, peer, key, name, promised, address, seed, proven };
     this.#options.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });

@@ -81,7 +81,7 @@ export class TestPeer {
       },
       forkRefusalFor: () => ({ code: 'NOT_INVITED', message: 'another group' }),
       authorise: options.judge ?? (() => Promise.resolve(null)),
-      belongs: () => true,
+      hasMembershipProof: () => true,
       promised: () => ({ number: options.id, leader: options.id }),
       admit: options.admit ?? (() => null),
       hasVote: options.hasVote ?? (() => false),

@@ -187,9 +187,9 @@ test('a relay that invents callers does not lock out direct peers or other relay
   const gate = new ConnectionLimiter(() => 0);
   const entered: (LimiterSlot | null)[] = [];
   const enter = (from: string, close: () => void): LimiterSlot | null => {
-    const guest = gate.enter(from, close);
-    entered.push(guest);
-    return guest;
+    const slot = gate.enter(from, close);
+    entered.push(slot);
+    return slot;
   };
   const called = end({ enter });
   for (let peer = 1; peer <= 1_000; peer++) called.receive(2, call(peer));

@@ -114,16 +114,16 @@ export class Relay {
   }
 
   #answer(through: PeerId, call: Call): void {
-    const stream = this.#open(through, call, () => guest?.release());
-    const guest: LimiterSlot | null = this.#owner.enter(placeBehind(through), () =>
+    const stream = this.#open(through, call, () => slot?.release());
+    const slot: LimiterSlot | null = this.#owner.enter(placeBehind(through), () =>
       stream.destroy(),
     );
-    if (guest === null) {
+    if (slot === null) {
       stream.destroy();
       return;
     }
     stream.tunnel.accept((secured) => {
-      this.#owner.accepted(relayedChannel(secured, call.peer, through), guest);
+      this.#owner.accepted(relayedChannel(secured, call.peer, through), slot);
     });
     this.#send(through, call, { kind: 'call' });
   }

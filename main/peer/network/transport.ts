@@ -58,7 +58,7 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
    * otherwise the slot is released when the connection closes or authenticates.
    */
   readonly enter: (from: string, close: () => void) => LimiterSlot | null;
-  readonly accepted: (channel: Channel<Stream>, guest: LimiterSlot) => void;
+  readonly accepted: (channel: Channel<Stream>, slot: LimiterSlot) => void;
   /**
    * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `missing`:
    * why the DHT library could not be loaded.

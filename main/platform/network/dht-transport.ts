@@ -100,14 +100,14 @@ class DhtTransport {
 
   #accept(stream: Stream, owner: TransportOwner): void {
     const from = must(stream.rawStream, 'an open stream leads somewhere');
-    const guest = owner.enter(from.remoteHost, () => stream.destroy());
-    if (guest === null) {
+    const slot = owner.enter(from.remoteHost, () => stream.destroy());
+    if (slot === null) {
       stream.destroy();
       return;
     }
-    stream.once('close', () => guest.release());
+    stream.once('close', () => slot.release());
     const address = formatAddress({ host: from.remoteHost, port: from.remotePort });
-    owner.accepted(this.#channelOf(stream, address), guest);
+    owner.accepted(this.#channelOf(stream, address), slot);
   }
 
   /**

@@ -98,19 +98,19 @@ class TlsTransport {
       ...createCertificate(),
       handshakeTimeout: SECURE_MS,
     });
-    const guests = admitTo(secure, owner);
+    const slots = admitTo(secure, owner);
     return (socket) => {
-      const guest = owner.enter(socket.remoteAddress ?? '', () => socket.destroy());
-      if (guest === null) {
+      const slot = owner.enter(socket.remoteAddress ?? '', () => socket.destroy());
+      if (slot === null) {
         socket.destroy();
         return;
       }
       this.#keep(socket);
       const from = placeOf(socket);
-      guests.set(from, guest);
+      slots.set(from, slot);
       socket.once('close', () => {
-        guest.release(socket.bytesRead);
-        guests.delete(from);
+        slot.release(socket.bytesRead);
+        slots.delete(from);
       });
       withMinimalReadAhead(() => secure.emit('connection', socket));
     };
@@ -176,16 +176,16 @@ class TlsTransport {
  * `host:port`, for the caller to fill.
  */
 function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, LimiterSlot> {
-  const guests = new Map<string, LimiterSlot>();
+  const slots = new Map<string, LimiterSlot>();
   secure.on('secureConnection', (socket) => {
     socket.on('error', () => undefined);
     const from = placeOf(socket);
-    const guest = guests.get(from);
-    if (guest === undefined) socket.destroy();
-    else owner.accepted(tlsChannel(socket, from), guest);
+    const slot = slots.get(from);
+    if (slot === undefined) socket.destroy();
+    else owner.accepted(tlsChannel(socket, from), slot);
   });
   secure.on('tlsClientError', (_error, socket) => socket.destroy());
-  return guests;
+  return slots;
 }
 
 /**

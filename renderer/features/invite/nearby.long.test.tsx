@@ -73,7 +73,7 @@ test('a join request shows its verification number, and a click admits the user'
   const words = await screen.findByText(/^Cleo would like to join/);
   expect(words.closest('[role=alert]')?.textContent).toContain('4711');
   await press('Let them in');
-  expect(asked(fake, 'answerJoinRequest')).toEqual([{ asker: 3, isWelcome: true }]);
+  expect(asked(fake, 'answerJoinRequest')).toEqual([{ asker: 3, isAccepted: true }]);
 });
 
 test('a join request appears inside the open dialog, which then reports the join', async () => {
@@ -83,7 +83,7 @@ test('a join request appears inside the open dialog, which then reports the join
   act(() => fake.change({ ...fake.answers.app, nearby: { ...NOBODY_NEARBY, asker } }));
   const dialog = await screen.findByRole('dialog', { name: 'Invite people' });
   await userEvent.click(within(dialog).getByRole('button', { name: 'Let them in' }));
-  expect(asked(fake, 'answerJoinRequest')).toEqual([{ asker: 3, isWelcome: true }]);
+  expect(asked(fake, 'answerJoinRequest')).toEqual([{ asker: 3, isAccepted: true }]);
   expect(document.activeElement).toBe(dialog);
   const members = [1, 2, 3, 5].map((id) => ({ ...member(id), voter: true }));
   act(() => fake.emit('status-changed', status({ members })));

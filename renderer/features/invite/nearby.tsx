@@ -127,10 +127,10 @@ export function JoinRequestNotice() {
   if (asker === null) return null;
   const group = groups.find(({ ref }) => ref === asker.group)?.name ?? '';
   const name = asker.name.trim() || t.words.somebody;
-  const answer = (isWelcome: boolean): void => {
+  const answer = (isAccepted: boolean): void => {
     // The focused button is about to unmount.
     dialog?.focus();
-    void answerJoinRequest({ asker: asker.id, isWelcome });
+    void answerJoinRequest({ asker: asker.id, isAccepted });
   };
   const notice = (
     <div className="notice asker" role="alert">

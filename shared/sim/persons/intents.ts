@@ -101,7 +101,7 @@ const OPTIONS = [
 export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
   switch (intent.kind) {
     case 'invite': {
-      const made = { ...intent.invite, mark: new Uint8Array(INVITE_NONCE_BYTES) };
+      const made = { ...intent.invite, nonce: new Uint8Array(INVITE_NONCE_BYTES) };
       return unsigned(made.device === undefined ? INVITE : DEVICE_INVITE, encodeInvite(made));
     }
     case 'revoke':

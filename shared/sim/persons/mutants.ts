@@ -64,7 +64,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'unrecorded-recovery-outlives': {
     file: '../record/roster-state.ts',
-    find: "device === 'recovery' && mark !== null",
+    find: "device === 'recovery' && nonce !== null",
     replace: "device === 'recovery'",
   },
   'only-the-maker-revokes': {
@@ -74,8 +74,8 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'rights-stay-on-the-first-device': {
     file: '../record/roster-state.ts',
-    find: 'this.ranks.mayDismiss(this.personOf(by), this.personOf(who), seq)',
-    replace: 'this.ranks.mayDismiss(by, this.personOf(who), seq)',
+    find: 'this.ranks.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq)',
+    replace: 'this.ranks.mayRemoveOrDemote(by, this.personOf(who), seq)',
   },
   'appointment-is-for-a-device': {
     file: '../record/roster-state.ts',

@@ -3,7 +3,7 @@
  * tab, so the two can't pair. Any member honours them, and nobody confirms who uses them.
  */
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
-import { admitsByMail } from '../../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import { hexOf } from '../../bytes.ts';
 import { formatInvite, parseDeviceLink } from '../../keys/invite.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
@@ -20,7 +20,7 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
 export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
   for (const invite of peer.devices.invites()) {
     const isCopied = invite.device === 'link' && invite.until > 0;
-    if (isCopied && invite.makerDevice === status.key && admitsByMail(invite, Date.now()))
+    if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, Date.now()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
   const until = Date.now() + VALID_MS;

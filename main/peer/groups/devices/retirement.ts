@@ -1,7 +1,7 @@
 /** Retires the user's devices in all groups: a lost one by a record in each, and this one by leaving. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
-import { admitsByMail } from '../../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -160,7 +160,7 @@ function rewindFalseMarks({ group, own, stored, status }: Membership): void {
 
 async function revokeLinks({ peer }: Membership): Promise<void> {
   for (const invite of peer.devices.invites()) {
-    if (invite.device === 'link' && admitsByMail(invite, Date.now()))
+    if (invite.device === 'link' && isUsableWithinGrace(invite, Date.now()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

@@ -31,8 +31,8 @@ export function createNearbyHandlers({ discovery, manager }: NearbyOptions): Nea
       discovery.search();
       return null;
     },
-    answerJoinRequest: ({ asker, isWelcome }) => {
-      discovery.answer(asker, isWelcome);
+    answerJoinRequest: ({ asker, isAccepted }) => {
+      discovery.answer(asker, isAccepted);
       return null;
     },
   };

@@ -32,7 +32,7 @@ export interface TeaserPosterDeps extends HighlightDeps {
   readonly state: Pick<MailStore, 'changed' | 'data'>;
 }
 
-type OwnInvite = InviteState & { readonly mark: Uint8Array };
+type OwnInvite = InviteState & { readonly nonce: Uint8Array };
 
 export class TeaserPoster {
   readonly #deps: TeaserPosterDeps;
@@ -72,7 +72,7 @@ export class TeaserPoster {
     const { roster, self } = this.#deps.group;
     const wall = wallNow();
     return [...(roster?.invites.values() ?? [])]
-      .filter((one): one is OwnInvite => one.maker === self && one.mark !== null)
+      .filter((one): one is OwnInvite => one.maker === self && one.nonce !== null)
       .filter((one) => one.device === undefined && isInviteUsable(one, wall))
       .slice(-INVITES_MAX);
   }

@@ -1,7 +1,7 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
 import type { MembershipHandlers } from '../../../../shared/ipc/requests.ts';
-import { admitsByMail } from '../../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
   type InviteTerms,
@@ -111,9 +111,9 @@ export class MembershipCommands implements MembershipHandlers {
 
   describe(invite: InviteState): InviteView {
     const { group, identity } = this.#deps;
-    const { device, isRevoked, key, madeAt, maker, mark, until, used, uses } = invite;
-    const isDerived = maker === identity.publicKey && mark !== null && device !== 'recovery';
-    const link = isDerived ? this.linkWith(ticketOf(identity, { ...invite, mark })) : null;
+    const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
+    const isDerived = maker === identity.publicKey && nonce !== null && device !== 'recovery';
+    const link = isDerived ? this.linkWith(ticketOf(identity, { ...invite, nonce })) : null;
     const ofDevice = device && {
       device,
       makerDevice: maker,
@@ -158,7 +158,7 @@ export class MembershipCommands implements MembershipHandlers {
       return badCommandAsync('nobody can remove themselves: leave the group');
     }
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
-    if (!this.#mayDismiss(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
+    if (!this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     const devices = group.roster?.devicesOf(who) ?? [];
     if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommandAsync({
@@ -182,7 +182,7 @@ export class MembershipCommands implements MembershipHandlers {
       const mayHave =
         invite.key === cameWith ||
         (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
-      if (!mayHave || !admitsByMail(invite, wallNow())) continue;
+      if (!mayHave || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
     }
   }
@@ -198,7 +198,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.isSelf(who)) {
       return badCommandAsync('only another admin can take that from you');
     }
-    if (!isAdmin && !this.#mayDismiss(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
+    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     return outbox.send(
       APPOINTMENT,
       encodeAppointment({ who: group.personOf(who), isAdmin }),
@@ -221,9 +221,9 @@ export class MembershipCommands implements MembershipHandlers {
     return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
   }
 
-  #mayDismiss(who: PeerKey): boolean {
+  #mayRemoveOrDemote(who: PeerKey): boolean {
     const { group, identity } = this.#deps;
-    return group.roster?.mayDismiss(identity.publicKey, who) === true;
+    return group.roster?.mayRemoveOrDemote(identity.publicKey, who) === true;
   }
 
   #isMember(who: PeerKey): boolean {

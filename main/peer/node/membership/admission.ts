@@ -272,7 +272,7 @@ export class AdmissionControl {
   }
 
   /** True for a member, and for a peer with a valid invite chain from one. */
-  belongs({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
+  hasMembershipProof({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;

@@ -290,7 +290,7 @@ export class GroupState {
     this.#outdated.add(key);
   }
 
-  belongs(remote: AuthenticatedPeer): boolean {
-    return (this.#admission ?? this.#deps.invite).belongs(remote);
+  hasMembershipProof(remote: AuthenticatedPeer): boolean {
+    return (this.#admission ?? this.#deps.invite).hasMembershipProof(remote);
   }
 }

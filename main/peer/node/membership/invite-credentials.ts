@@ -78,11 +78,11 @@ export class InviteCredentials {
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
   authorise(remote: AuthenticatedPeer): Refusal | null {
-    return this.belongs(remote) ? null : NO_MEMBER;
+    return this.hasMembershipProof(remote) ? null : NO_MEMBER;
   }
 
   /** Whether the peer has a valid invite chain from the founder of the sought group. */
-  belongs({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
+  hasMembershipProof({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isSought(credentials.roots, knock)) return false;
     return verifyMemberCredentials(credentials, group, peer.key, verifySignature);
   }

@@ -45,7 +45,7 @@ export class TurnedAwayLog {
   /** False for join codes, device links and direct chats, and for a link that a removed member has. */
   #isOwnInvitation(roster: ReadonlyRoster, { invite: { key } }: Admission): boolean {
     const invite = roster.invites.get(key);
-    if (invite === undefined || invite.mark === null || invite.device !== undefined) return false;
+    if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;
     if (roster.direct !== null || !this.#deps.isSelf(invite.maker)) return false;
     return roster.admissionsWith(key).every(({ who }) => roster.hasPersonOf(who));
   }

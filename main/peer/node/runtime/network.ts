@@ -205,7 +205,7 @@ export class PeerNetwork {
         secret: () => group.secret,
         forkRefusalFor: (theirs) => group.admission?.forkRefusalFor(theirs) ?? null,
         authorise: (remote) => group.authorise(remote),
-        belongs: (remote) => group.belongs(remote),
+        hasMembershipProof: (remote) => group.hasMembershipProof(remote),
         promised: () => core.durablePromise,
         admit: group.refusalFor,
         hasVote: group.hasVote,
