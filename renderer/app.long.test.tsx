@@ -855,7 +855,7 @@ describe('groups', () => {
       groupCard(),
       groupCard({ ref: 'lab', name: 'Lab', newest, unread: 7, mentions: 1 }),
       groupCard({ ref: 'club', name: 'Club', trouble: 'Its data is damaged', unread: 100 }),
-      groupCard({ ref: 'quiet', name: 'Quiet', announced: 'calls', unread: 3 }),
+      groupCard({ ref: 'quiet', name: 'Quiet', notificationLevel: 'calls', unread: 3 }),
     ],
   });
 
@@ -905,7 +905,9 @@ describe('groups', () => {
     await userEvent.click(
       await screen.findByRole('menuitemradio', { name: 'Mentions and replies' }),
     );
-    expect(asked(fake, 'setNotificationLevel')).toEqual([{ group: 'here', announced: 'calls' }]);
+    expect(asked(fake, 'setNotificationLevel')).toEqual([
+      { group: 'here', notificationLevel: 'calls' },
+    ]);
     await choose('Rename group…');
     await userEvent.keyboard('Lake weekend{Enter}');
     expect(asked(fake, 'nameGroup')).toEqual([{ group: 'here', name: 'Lake weekend' }]);
@@ -1166,7 +1168,7 @@ describe('global navigation', () => {
     groupCard(),
     groupCard({ ref: 'lab', name: 'Lab bench' }),
     groupCard({ ref: 'club', name: 'Old club', unread: 3 }),
-    groupCard({ ref: 'loud', name: 'Loud', unread: 9, announced: 'off' }),
+    groupCard({ ref: 'loud', name: 'Loud', unread: 9, notificationLevel: 'off' }),
   ];
   const open = async (): Promise<FakeBridge> => {
     const fake = show({ app: appView({ groups }), snapshot: conversation() });

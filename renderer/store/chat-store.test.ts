@@ -114,8 +114,8 @@ test('rapidly repeated commands each take effect, even before the main process a
     { textSize: 125, spelling: false },
   ]);
   expect(asked(fake, 'setNotificationLevel')).toMatchObject([
-    { announced: 'off' },
-    { announced: null },
+    { notificationLevel: 'off' },
+    { notificationLevel: null },
   ]);
   await settle();
   fake.change(before);

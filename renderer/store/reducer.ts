@@ -7,6 +7,7 @@ import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import {
   type AppView,
   DEFAULT_SETTINGS,
+  type GroupCard,
   type GroupEvent,
   type GroupPhase,
   type GroupRef,
@@ -26,7 +27,6 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import type { Mute } from '../../shared/mute.ts';
 import { selfOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
@@ -249,10 +249,16 @@ function applySettings(state: ChatState, settings: Settings): ChatState {
   return { ...state, app: { ...state.app, settings }, settingsUnsaved };
 }
 
-function applyMute(state: ChatState, group: GroupRef, { announced, mutedUntil }: Mute): ChatState {
+type Mute = Pick<GroupCard, 'notificationLevel' | 'mutedUntil'>;
+
+function applyMute(
+  state: ChatState,
+  group: GroupRef,
+  { notificationLevel, mutedUntil }: Mute,
+): ChatState {
   const { app } = state;
   const groups = app.groups.map((card) =>
-    card.ref === group ? { ...card, announced, mutedUntil } : card,
+    card.ref === group ? { ...card, notificationLevel, mutedUntil } : card,
   );
   return { ...state, app: { ...app, groups } };
 }

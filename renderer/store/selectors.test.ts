@@ -145,7 +145,10 @@ test.each([
   [999, [groupCard({ ref: 'b', unread: 1 })], '(1,000+) Lockstep'],
   [
     3,
-    [groupCard({ ref: 'b', unread: 2 }), groupCard({ ref: 'c', unread: 9, announced: 'off' })],
+    [
+      groupCard({ ref: 'b', unread: 2 }),
+      groupCard({ ref: 'c', unread: 9, notificationLevel: 'off' }),
+    ],
     '(5) Lockstep',
   ],
 ])(

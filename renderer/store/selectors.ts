@@ -375,12 +375,12 @@ export function unreadIn(
 
 /** Whether a group's own notification level is below “all”, regardless of the app's settings. */
 export function hasReducedNotifications(group: GroupCard | undefined): boolean {
-  return group !== undefined && (isMuted(group) || group.announced === 'calls');
+  return group !== undefined && (isMuted(group) || group.notificationLevel === 'calls');
 }
 
 /** Whether a group is muted, for a while or for good. */
-export function isMuted({ announced, mutedUntil }: GroupCard): boolean {
-  return announced === 'off' || mutedUntil !== undefined;
+export function isMuted({ notificationLevel, mutedUntil }: GroupCard): boolean {
+  return notificationLevel === 'off' || mutedUntil !== undefined;
 }
 
 /**
@@ -390,6 +390,6 @@ export function isMuted({ announced, mutedUntil }: GroupCard): boolean {
 export function titleUnreadCount(state: ChatState, group: GroupCard): number {
   if (isMuted(group) || group.isArchived === true) return 0;
   const unread = unreadIn(state, group);
-  const counted = group.announced === 'calls' ? Math.min(unread, group.mentions) : unread;
+  const counted = group.notificationLevel === 'calls' ? Math.min(unread, group.mentions) : unread;
   return Math.max(counted, Number(group.isMarkedUnread === true));
 }

@@ -86,7 +86,8 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
 /** Ending a timed mute restores the level that the group had before. */
 function toggledMute({ app }: ChatState): NotificationLevel | null {
   const group = selectedGroup(app);
-  if (group?.mutedUntil !== undefined && group.announced !== 'off') return group.announced;
+  if (group?.mutedUntil !== undefined && group.notificationLevel !== 'off')
+    return group.notificationLevel;
   return hasReducedNotifications(group) ? null : 'off';
 }
 
@@ -161,7 +162,7 @@ function runInPlace(
       markSelected(state.app, command, actions);
       return;
     case 'mute':
-      if (selected !== null) void setNotificationLevel({ announced: toggledMute(state) });
+      if (selected !== null) void setNotificationLevel({ notificationLevel: toggledMute(state) });
       return;
     case 'larger-text':
     case 'smaller-text':

@@ -204,7 +204,7 @@ export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
     newest: null,
     unread: 0,
     mentions: 0,
-    announced: null,
+    notificationLevel: null,
     reach: null,
     joinedAt: 1,
     hasDraft: false,

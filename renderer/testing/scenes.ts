@@ -490,7 +490,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
         groups: [
           groupCard({ newest: { ...newest, author: 'Ann', isSelf: true, text: 'See you there' } }),
           groupCard({ ref: 'b', name: 'Distributed systems', newest, unread: 7 }),
-          groupCard({ ref: 'c', name: 'Lab bench', newest, unread: 120, announced: 'off' }),
+          groupCard({ ref: 'c', name: 'Lab bench', newest, unread: 120, notificationLevel: 'off' }),
           groupCard({ ref: 'd', name: 'Old club', state: 'ended', trouble: 'Its data is damaged' }),
         ],
       }),

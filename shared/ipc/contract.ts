@@ -127,7 +127,7 @@ export interface GroupCard {
   /** The number of unread messages that mention or reply to the user. */
   readonly mentions: number;
   /** The group's notification level; null for the global setting. */
-  readonly announced: NotificationLevel | null;
+  readonly notificationLevel: NotificationLevel | null;
   /** The end of a timed mute, milliseconds since 1970; absent once it is over. */
   readonly mutedUntil?: number | undefined;
   readonly isPinned?: true;

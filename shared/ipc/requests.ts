@@ -118,7 +118,10 @@ export const GROUP_REQUESTS = {
   reopenGroup: inGroup({}, formOutcome<null>),
   /** Replaces the group's notification level and its timed mute: see shared/mute.ts. */
   setNotificationLevel: inGroup(
-    { announced: v.nullable(notificationLevel), mutedUntil: v.optional(integer(0, TIME_MAX)) },
+    {
+      notificationLevel: v.nullable(notificationLevel),
+      mutedUntil: v.optional(integer(0, TIME_MAX)),
+    },
     done,
   ),
   /** Sets how far invites must reach, and reopens the group if its network settings fall short. */

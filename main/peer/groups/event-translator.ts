@@ -168,8 +168,8 @@ export class EventTranslator {
 /** A group's fields in a notification. */
 function notificationFieldsOf(
   stored: GroupSettings,
-): Pick<NotifiableMessage, 'announced' | 'group' | 'title'> {
+): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {
   const { ref, title } = stored;
-  const announced = notificationLevelAt(stored, Date.now());
-  return { group: ref, title: title === '' ? t.words.newGroup : title, announced };
+  const notificationLevel = notificationLevelAt(stored, Date.now());
+  return { group: ref, title: title === '' ? t.words.newGroup : title, notificationLevel };
 }

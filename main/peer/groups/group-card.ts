@@ -66,7 +66,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(status?.topics && {
       topics: { unread: conversation?.unreadIn ?? {}, muted: stored?.muted ?? [] },
     }),
-    announced: stored?.announced ?? null,
+    notificationLevel: stored?.announced ?? null,
     ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
     ...(stored?.pinnedAt !== undefined && { isPinned: true }),
     ...(stored?.isArchived === true && { isArchived: true }),

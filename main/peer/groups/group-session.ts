@@ -323,8 +323,8 @@ export class GroupSession implements GroupHandlers {
     return this.opener.reopen({ anywhere: isOn });
   }
 
-  setNotificationLevel(mute: GroupArgs<'setNotificationLevel'>): null {
-    this.#options.store.setMute(this.ref, mute);
+  setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
+    this.#options.store.setMute(this.ref, { announced: notificationLevel, mutedUntil });
     this.#options.changed();
     return null;
   }

@@ -6,7 +6,7 @@ import { Notifier, type NotifiableMessage } from './notifier.ts';
 const news: NotifiableMessage = {
   group: 'lake',
   title: 'Lake weekend',
-  announced: null,
+  notificationLevel: null,
   message: 'm1',
   author: 'Ben',
   by: 'b',
@@ -118,11 +118,11 @@ test('the mentions-only level notifies of mentions and replies', () => {
 });
 
 test("a group's level overrides the global setting in both directions", () => {
-  notifier.onMessage({ ...news, announced: 'off', isMention: true });
-  notifier.onMessage({ ...news, announced: 'calls' });
+  notifier.onMessage({ ...news, notificationLevel: 'off', isMention: true });
+  notifier.onMessage({ ...news, notificationLevel: 'calls' });
   expect(story).toEqual([]);
   settings = { ...settings, notifications: 'off' };
-  notifier.onMessage({ ...news, announced: 'all' });
+  notifier.onMessage({ ...news, notificationLevel: 'all' });
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
@@ -190,8 +190,8 @@ test('a list event notifies like a mention, also at the mentions-only level', ()
     question: 'Who **rides**?',
     turn: { kind: 'seated', label: 'Car' },
   } as const;
-  notifier.onListNotice({ ...news, announced: 'calls' }, turn);
-  notifier.onListNotice({ ...news, group: 'club', announced: 'off' }, turn);
+  notifier.onListNotice({ ...news, notificationLevel: 'calls' }, turn);
+  notifier.onListNotice({ ...news, group: 'club', notificationLevel: 'off' }, turn);
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
 

@@ -25,7 +25,7 @@ export interface NotifiableMessage {
   /** The group's title. */
   readonly title: string;
   /** The group's notification level; null for the global setting. */
-  readonly announced: NotificationLevel | null;
+  readonly notificationLevel: NotificationLevel | null;
   readonly message: MessageId;
   /** The author's name; empty for a list event. */
   readonly author: string;
@@ -97,7 +97,8 @@ export class Notifier {
   /** Handles a new unread message. */
   onMessage(incoming: NotifiableMessage): void {
     const { isFocused, isSelected, settings } = this.#options;
-    if (!notifies(incoming.announced ?? settings().notifications, incoming.isMention)) return;
+    if (!notifies(incoming.notificationLevel ?? settings().notifications, incoming.isMention))
+      return;
     const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
     // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || incoming.isMissed)) return;
@@ -140,7 +141,7 @@ export class Notifier {
 
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
   onListNotice(
-    list: Pick<NotifiableMessage, 'group' | 'title' | 'announced'>,
+    list: Pick<NotifiableMessage, 'group' | 'title' | 'notificationLevel'>,
     { message, question, turn }: ListNotice,
   ): void {
     const text = describeListNotification(turn, question);

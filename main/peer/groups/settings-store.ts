@@ -7,7 +7,7 @@ import { files } from '#platform/files';
 import type { DraftTarget, GroupRef, Settings, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../../shared/model.ts';
-import type { Mute } from '../../../shared/mute.ts';
+import type { StoredMute } from '../../../shared/mute.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { Alarm } from '../clock.ts';
@@ -154,7 +154,7 @@ export class SettingsStore {
   }
 
   /** Replaces a group's level and its timed mute. Writes synchronously. */
-  setMute(ref: GroupRef, { announced, mutedUntil }: Mute): void {
+  setMute(ref: GroupRef, { announced, mutedUntil }: StoredMute): void {
     this.updateGroupNow(ref, { announced, mutedUntil });
   }
 

@@ -132,7 +132,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
 const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'off'];
 
 /** Submenu for the group's notification level. */
-function NotificationsMenu({ group: { announced, ref } }: { readonly group: GroupCard }) {
+function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
   const general = useChat(({ app }) => app.settings.notifications);
   const missing = use(MissingNotificationPermission);
@@ -145,12 +145,12 @@ function NotificationsMenu({ group: { announced, ref } }: { readonly group: Grou
       </Menu.Item>
     );
   }
-  const Icon = (announced ?? general) === 'all' ? Bell : BellOff;
+  const Icon = (notificationLevel ?? general) === 'all' ? Bell : BellOff;
   return (
     <Submenu label={t.settings.notifications} icon={<Icon size={16} aria-hidden />}>
       <Menu.RadioGroup
-        value={announced}
-        onValueChange={(next) => void setNotificationLevel({ group: ref, announced: next })}
+        value={notificationLevel}
+        onValueChange={(next) => void setNotificationLevel({ group: ref, notificationLevel: next })}
       >
         {CHOICES.map((choice) => (
           <Menu.RadioItem

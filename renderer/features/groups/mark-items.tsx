@@ -51,7 +51,10 @@ export function describeTimedMute({ mutedUntil }: GroupCard): string {
 export function MuteMenu({ group }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
   // The level that holds when the mute is over.
-  const after = { group: group.ref, announced: group.announced === 'off' ? null : group.announced };
+  const after = {
+    group: group.ref,
+    notificationLevel: group.notificationLevel === 'off' ? null : group.notificationLevel,
+  };
   const label = isMuted(group) ? describeTimedMute(group) || t.muting.muted : t.muting.mute;
   return (
     <Submenu label={label} icon={<BellOff size={16} aria-hidden />}>
@@ -79,7 +82,7 @@ export function MuteMenu({ group }: { readonly group: GroupCard }) {
         ))}
         <Menu.Item
           className="menu-item"
-          onClick={() => void setNotificationLevel({ ...after, announced: 'off' })}
+          onClick={() => void setNotificationLevel({ ...after, notificationLevel: 'off' })}
         >
           {t.muting.always}
         </Menu.Item>

@@ -59,17 +59,19 @@ async function chooseFor(group: RegExp, ...items: readonly (string | RegExp)[]):
 }
 
 test('a timed mute keeps the level for afterwards, and leaves the title alone meanwhile', async () => {
-  show({ announced: 'calls', unread: 2, mentions: 1 });
+  show({ notificationLevel: 'calls', unread: 2, mentions: 1 });
   await waitFor(() => expect(document.title).toBe(t.groups.windowTitle(1)));
   const before = Date.now();
   await chooseFor(/^Choir/, t.muting.mute, t.muting.durations.week);
-  expect(asked('setNotificationLevel')).toMatchObject([{ group: 'choir', announced: 'calls' }]);
+  expect(asked('setNotificationLevel')).toMatchObject([
+    { group: 'choir', notificationLevel: 'calls' },
+  ]);
   expect(asked('setNotificationLevel')[0].mutedUntil).toBeGreaterThanOrEqual(
     before + MUTE_DURATIONS.week,
   );
   expect(document.title).toBe(t.groups.windowTitle(0));
   await chooseFor(/^Choir/, new RegExp(t.muting.until('')), t.muting.unmute);
-  expect(asked('setNotificationLevel')[1]).toEqual({ group: 'choir', announced: 'calls' });
+  expect(asked('setNotificationLevel')[1]).toEqual({ group: 'choir', notificationLevel: 'calls' });
 });
 
 test('an archived group is folded away, and does not count in the title', async () => {

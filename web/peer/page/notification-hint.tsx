@@ -38,7 +38,9 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const isWanted = useChat(
     ({ app }) =>
       app.capabilities.retention === 'everything' &&
-      app.groups.some(({ announced }) => (announced ?? app.settings.notifications) !== 'off'),
+      app.groups.some(
+        ({ notificationLevel }) => (notificationLevel ?? app.settings.notifications) !== 'off',
+      ),
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');

@@ -152,7 +152,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
     encodeNote({ kind: 'state', device, proof, marks, choices }),
     { to },
   );
-  await until(() => expect(desktop.card('Plant').announced).toBe('off'));
+  await until(() => expect(desktop.card('Plant').notificationLevel).toBe('off'));
   expect(desktop.view.list.find((one) => one.id === id)).toMatchObject({
     name: 'Phone',
     groups: ['Choir'],

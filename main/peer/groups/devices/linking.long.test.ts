@@ -57,7 +57,7 @@ describe('linking', () => {
     await laptop.startGroup('Choir');
     await laptop.startGroup('Family');
     await laptop.say('Choir', 'Before the link');
-    laptop.group('Family').setNotificationLevel({ announced: 'off' });
+    laptop.group('Family').setNotificationLevel({ notificationLevel: 'off' });
     const commit = await until(() => {
       expect(laptop.status('Choir').pending).toBe(0);
       return laptop.status('Choir').commit;
@@ -85,7 +85,7 @@ describe('linking', () => {
     expect(status.members.find(({ key }) => key === status.key)?.admin).toBe(true);
     await until(() => {
       expect(desktop.texts('Choir')).toEqual(['Before the link']);
-      expect(desktop.card('Family').announced).toBe('off');
+      expect(desktop.card('Family').notificationLevel).toBe('off');
       for (const { store } of [laptop, desktop])
         expect(existsSync(store.folderOf(PAIRING_REF))).toBe(false);
     });

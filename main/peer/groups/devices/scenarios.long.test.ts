@@ -57,7 +57,7 @@ describe('staying in step', () => {
     await ben.messages.sendMessage('Read on the laptop');
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
-    laptop.group('Choir').setNotificationLevel({ announced: 'calls' });
+    laptop.group('Choir').setNotificationLevel({ notificationLevel: 'calls' });
     await laptop.group('Choir').open?.run(({ messages }) => messages.nameSelf({ name: 'Ada L.' }));
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
@@ -68,7 +68,7 @@ describe('staying in step', () => {
     await untilFinal(desktop, 'Read nowhere');
     await untilUnread(desktop, 1);
     await until(() => expect(desktop.groupNames).toEqual(['Books', 'Choir']));
-    expect(desktop.card('Choir').announced).toBe('calls');
+    expect(desktop.card('Choir').notificationLevel).toBe('calls');
     expect(desktop.people('Choir')).toEqual(['Ada L.', 'Ben']);
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
@@ -137,22 +137,22 @@ describe('staying in step', () => {
     Object.assign(state.groups[ref], { notesFrom: 1_000, fork: 'ab'.repeat(16) });
     writeFileSync(path, JSON.stringify(state));
     const before = laptop.status('Choir').commit;
-    laptop.group('Choir').setNotificationLevel({ announced: 'off' });
+    laptop.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
     await until(() => expect(laptop.status('Choir').commit).toBeGreaterThan(before));
     await desktop.start();
-    await until(() => expect(desktop.card('Choir').announced).toBe('off'));
+    await until(() => expect(desktop.card('Choir').notificationLevel).toBe('off'));
   });
 
   test('two halves write, rename and mute; when they meet, nothing is missing and the newest choice holds', async () => {
     const { ben, desktop, laptop } = await choir();
     await Promise.all([ben.close(), desktop.kill()]);
-    const act = async (app: TestApp, announced: 'off' | 'calls'): Promise<void> => {
+    const act = async (app: TestApp, notificationLevel: 'off' | 'calls'): Promise<void> => {
       const group = app.group('Choir');
       await app.say('Choir', `From the ${app.name}`);
       await group.open?.run(({ messages }) => messages.nameSelf({ name: `Ada ${app.name}` }));
-      group.setNotificationLevel({ announced });
+      group.setNotificationLevel({ notificationLevel });
       await group.readState.muteTopic({
-        topic: (announced === 'off' ? 'a' : 'b').repeat(16),
+        topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),
         isMuted: true,
       });
     };
@@ -198,8 +198,8 @@ describe('staying in step', () => {
     });
     await ben.notes.write('devices', left, { to: [key] });
     await desktop.untilSettled('Choir');
-    laptop.group('Choir').setNotificationLevel({ announced: 'off' });
-    await until(() => expect(desktop.card('Choir').announced).toBe('off'));
+    laptop.group('Choir').setNotificationLevel({ notificationLevel: 'off' });
+    await until(() => expect(desktop.card('Choir').notificationLevel).toBe('off'));
     await laptop.session.leaveGroup({ group: laptop.group('Choir').ref });
     await until(() => expect(desktop.store.groups()).toEqual([]));
   });
@@ -335,7 +335,7 @@ describe('retiring', () => {
     await desktop.retire('Laptop');
     await desktop.quit();
     const [unaware] = await Promise.all([restart(), laptop.start()]);
-    (await until(() => laptop.group('Choir'))).setNotificationLevel({ announced: 'off' });
+    (await until(() => laptop.group('Choir'))).setNotificationLevel({ notificationLevel: 'off' });
     await laptop.devices.sendReadMarks();
     await laptop.untilSettled('Choir');
     const { key } = laptop.status('Choir');
@@ -347,7 +347,7 @@ describe('retiring', () => {
     });
     await desktop.say('Choir', 'Still here');
     await untilFinal(desktop, 'Still here');
-    expect(desktop.card('Choir').announced).toBeNull();
+    expect(desktop.card('Choir').notificationLevel).toBeNull();
 
     // It turns up again, and is linked like a new one.
     await desktop.link(laptop);

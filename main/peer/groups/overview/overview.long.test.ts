@@ -124,7 +124,7 @@ test.each(['off', 'calls', 'all', null])(
   'the stored level %s of a released version keeps its meaning',
   (level) => {
     const [card] = storedApp(level).session.view().groups;
-    expect(card?.announced).toBe(level);
+    expect(card?.notificationLevel).toBe(level);
     expect(card).not.toHaveProperty('mutedUntil');
   },
 );
@@ -133,7 +133,7 @@ test('a mute ends on time after a restart, and the earlier level returns', async
   vi.useFakeTimers();
   const first = storedApp('calls');
   const mutedUntil = Date.now() + MUTE_DURATIONS.day;
-  first.manager.get('lake')?.setNotificationLevel({ announced: 'calls', mutedUntil });
+  first.manager.get('lake')?.setNotificationLevel({ notificationLevel: 'calls', mutedUntil });
   await first.close();
   vi.advanceTimersByTime(MUTE_DURATIONS.hour);
   const { cards, session } = appAt(first.root);
@@ -141,7 +141,7 @@ test('a mute ends on time after a restart, and the earlier level returns', async
   vi.advanceTimersByTime(mutedUntil - Date.now() - 1);
   expect(cards()).toEqual([]);
   vi.advanceTimersByTime(2);
-  expect(cards()).toMatchObject([{ announced: 'calls' }]);
+  expect(cards()).toMatchObject([{ notificationLevel: 'calls' }]);
   expect(cards()[0]).not.toHaveProperty('mutedUntil');
   vi.advanceTimersByTime(MUTE_DURATIONS.hour);
   expect(vi.getTimerCount()).toBe(0);
@@ -151,7 +151,7 @@ test('a mute ends on time after a sleep, during which timers stand still', async
   vi.useFakeTimers();
   const { cards, manager } = storedApp(null);
   const mutedUntil = Date.now() + MUTE_DURATIONS.week;
-  manager.get('lake')?.setNotificationLevel({ announced: null, mutedUntil });
+  manager.get('lake')?.setNotificationLevel({ notificationLevel: null, mutedUntil });
   vi.advanceTimersByTime(1_000);
   vi.setSystemTime(mutedUntil - 60_000);
   manager.changed();
@@ -166,13 +166,16 @@ test('a muted group neither notifies nor leaves the archive, and does both once 
   const { group, marks, peer } = await start('Lake');
   const ben = (await joinPeer(2, peer)).peer;
   marks.archiveGroup({ isOn: true });
-  group.setNotificationLevel({ announced: null, mutedUntil: Date.now() + MUTE_DURATIONS.hour });
+  group.setNotificationLevel({
+    notificationLevel: null,
+    mutedUntil: Date.now() + MUTE_DURATIONS.hour,
+  });
   await ben.messages.sendMessage('Anybody?');
-  await until(() => expect(news).toMatchObject([{ announced: 'off' }]));
+  await until(() => expect(news).toMatchObject([{ notificationLevel: 'off' }]));
   expect(group.card()).toMatchObject({ isArchived: true });
-  group.setNotificationLevel({ announced: null, mutedUntil: Date.now() });
+  group.setNotificationLevel({ notificationLevel: null, mutedUntil: Date.now() });
   await ben.messages.sendMessage('Now?');
-  await until(() => expect(news).toMatchObject([{}, { announced: null }]));
+  await until(() => expect(news).toMatchObject([{}, { notificationLevel: null }]));
   expect(group.card()).not.toHaveProperty('isArchived');
   await until(() => expect(group.card().unread).toBe(2));
   marks.markUnread({ isOn: false });
