@@ -16,6 +16,7 @@ import type {
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
+import { payloadNeedsAdmin } from '../../shared/record/payload.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { type Filings, topicOf } from '../../shared/record/topic.ts';
@@ -152,8 +153,7 @@ class MembersFromLog {
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
       this.#info.noteDecoded(message, this.#roster);
-      const needsAdmin = payload.kind === 'hiding' || ('asAdmin' in payload && payload.asAdmin);
-      if (needsAdmin && !this.#roster.admins.has(device)) return [];
+      if (payloadNeedsAdmin(payload) && !this.#roster.admins.has(device)) return [];
       return topic === undefined ? message : { ...message, topic };
     });
   }
