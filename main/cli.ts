@@ -6,6 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
+import { DAY_MS } from '../shared/durations.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
@@ -30,8 +31,6 @@ import { openMdnsDiscovery } from './platform/mdns/discovery.ts';
 
 /** Exit code for a bug (EX_SOFTWARE in sysexits(3)). */
 const EXIT_SOFTWARE = 70;
-
-const DAY_MS = 86_400_000;
 
 /** How long the process waits for the disk after a second signal. */
 const DISK_MS = 300;

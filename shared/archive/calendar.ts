@@ -1,11 +1,10 @@
 /** Dates as the exporting phone showed them. Exports name no time zone, so none is applied. Pure. */
+import { DAY_MS } from '../durations.ts';
 
 /** `2024-03-05` */
 export type LocalDay = string;
 /** `2024-03-05 14:07` */
 export type LocalTime = string;
-
-const DAY_MS = 86_400_000;
 
 export function isLocalTime(time: string): boolean {
   const [, year, month, day] =

@@ -2,7 +2,8 @@
  * What to ask each relay for. Relays filter by an event's own time, which is its author's. So there is a cursor for each
  * author on that author's clock, and each author's times only grow (`MailMachine.stamp`).
  */
-import { CLOCK_ERROR_MS, type Cursor, HOUR_MS, type MailState } from './state.ts';
+import { HOUR_MS } from '../durations.ts';
+import { CLOCK_ERROR_MS, type Cursor, type MailState } from './state.ts';
 
 /** Older apps may set their clock back, and tags have many authors. So a read also reaches this far before the last one. */
 const OVERLAP_MS = 2 * HOUR_MS;

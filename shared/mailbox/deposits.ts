@@ -1,6 +1,7 @@
 /** The ledger of what the relays store for whom. Only an event that a relay has served gets into it. */
+import { DAY_MS, HOUR_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
-import { DAY_MS, type Deposit, HOUR_MS, type MailState, type Now, RETENTION_MS } from './state.ts';
+import { type Deposit, type MailState, type Now, RETENTION_MS } from './state.ts';
 
 /** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
 const LIFETIME_MS = RETENTION_MS - DAY_MS;

@@ -2,6 +2,7 @@
  * The mailbox of one device as a state machine without I/O: what to ask the relays for, what to post, and what to claim. Its
  * host reports what the relays serve and what the letters say, and carries out the decisions. The simulator is such a host too.
  */
+import { DAY_MS } from '../durations.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import {
   type PushSection,
@@ -29,7 +30,6 @@ import {
   CLOCK_ERROR_MS,
   type Correspondent,
   correspondentOf,
-  DAY_MS,
   type Device,
   type GroupView,
   knownOf,

@@ -1,5 +1,5 @@
 /** When something that is due gets posted. All times are monotonic. */
-import { HOUR_MS } from './state.ts';
+import { HOUR_MS } from '../durations.ts';
 
 /** Records that are written within this time share a letter. */
 const BATCH_MS = 1_500;

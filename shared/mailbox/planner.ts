@@ -1,5 +1,6 @@
 /** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, repairs, second copies, a receipt. */
 import { must } from '../assert.ts';
+import { DAY_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import type { RingDuty } from '../push/ringer.ts';
@@ -7,7 +8,7 @@ import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type Space, type Urgency } from './plan.ts';
-import { DAY_MS, type Device, type GroupView, type MailState, type Now } from './state.ts';
+import type { Device, GroupView, MailState, Now } from './state.ts';
 
 /** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
 const LEADER_MS = 100_000;

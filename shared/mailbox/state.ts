@@ -1,11 +1,10 @@
 /** What the mailbox's state machine remembers between runs, and what it is told about the group. No text of a message. */
+import { DAY_MS } from '../durations.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { PushSection, SignedSubscription } from '../push/section.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
 import type { Head } from './letter.ts';
 
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 24 * HOUR_MS;
 /** Relays keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
 /** An event is posted to this many relay addresses. A message is *left for* a member once that many serve it. */

@@ -1,5 +1,6 @@
 /** Which recent texts a peer has claimed to ring for. A claim whose pushes have all failed is released to the other peers. */
-import { DAY_MS, type RingState } from '../mailbox/state.ts';
+import { DAY_MS } from '../durations.ts';
+import type { RingState } from '../mailbox/state.ts';
 import type { MessageId } from '../model.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 

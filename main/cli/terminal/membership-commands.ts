@@ -1,4 +1,5 @@
 /** The terminal's commands for invites and members. */
+import { HOUR_MS } from '../../../shared/durations.ts';
 import type { InviteView, MemberEntry } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
@@ -6,8 +7,6 @@ import { parseInvite } from '../../peer/keys/invite.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, report, type SlashCommandTable, usageError } from './command.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
-
-const HOUR_MS = 3_600_000;
 
 /** Defaults of `/invite`: one use, valid for a day. */
 const USUAL = { uses: 1, hours: 24 };

@@ -1,5 +1,6 @@
 /** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
 import { runtime } from '#platform/runtime';
+import { HOUR_MS } from '../../../shared/durations.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
@@ -33,7 +34,6 @@ export type PushOutcome = 'sent' | 'gone' | 'forbidden' | 'failed';
 
 /** Sealing one push takes milliseconds, so a batch yields to the heartbeats this often. */
 const SLICE_MS = 25;
-const HOUR_MS = 3_600_000;
 /** Half of what push services allow, which leaves room for a wrong clock. */
 const TOKEN_HOURS = 12;
 /** The services differ in how they refuse a token's expiry. */

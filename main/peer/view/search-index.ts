@@ -1,5 +1,6 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { PersonKey, TopicView } from '../../../shared/model.ts';
 import { hasAddress } from '../../../shared/record/link-preview.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
@@ -27,8 +28,6 @@ import { VocabularyTable } from './vocabulary-table.ts';
 
 /** Changed texts buffered before a flush; each may have 64 KiB. */
 const DIRTY_MAX = 500;
-
-const DAY_MS = 24 * 3_600_000;
 
 interface SearchScope {
   /** Display names, for `from:`. */

@@ -7,7 +7,7 @@
  * - `welcomes`: a welcome was posted while the poster could see a new one.
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
-import { DAY_MS, HOUR_MS } from '../../mailbox/state.ts';
+import { DAY_MS, HOUR_MS } from '../../durations.ts';
 import type { PeerKey } from '../../model.ts';
 import type { Member } from '../../protocol/types.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';

@@ -1,10 +1,11 @@
 /** One run of a simulated device. It is a host of the mailbox's state machine, as `MailService` is, without sealing and signing. */
 import { must } from '../../assert.ts';
+import { DAY_MS } from '../../durations.ts';
 import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
 import { type LetterFacts, MailMachine, type PostedEvent } from '../../mailbox/machine.ts';
 import { headsOf } from '../../mailbox/plan.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
-import { DAY_MS, type GroupView, type Now } from '../../mailbox/state.ts';
+import type { GroupView, Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
 import { isControlRecord, MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record.ts';

@@ -1,5 +1,6 @@
 /** JSON commands for names, invites and members. Invites and members are identified by their public keys. */
 import * as v from 'valibot';
+import { HOUR_MS } from '../../../../shared/durations.ts';
 import { INVITE_USES_MAX } from '../../../../shared/model.ts';
 import {
   fieldlessCommand,
@@ -10,7 +11,6 @@ import {
 } from './command.ts';
 import { onField, stringField } from './fields.ts';
 
-const HOUR_MS = 3_600_000;
 /** A hundred years. */
 const HOURS_MAX = 876_000;
 

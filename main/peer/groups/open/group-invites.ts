@@ -1,4 +1,5 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
+import { DAY_MS } from '../../../../shared/durations.ts';
 import { invitationPageUrl } from '../../../../shared/invites/link.ts';
 import type { Answer, GroupArgs, InviteHandlers } from '../../../../shared/ipc/requests.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
@@ -6,8 +7,6 @@ import { type InviteView, isInviteUsable } from '../../../../shared/model.ts';
 import { ok } from '../../../../shared/result.ts';
 import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle.ts';
-
-const DAY_MS = 24 * 3_600_000;
 
 export interface GroupInvitesOptions {
   readonly peer: PeerHandle;

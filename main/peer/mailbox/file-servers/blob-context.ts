@@ -1,4 +1,5 @@
 /** What the senders and loaders of sealed blobs share. */
+import { DAY_MS } from '../../../../shared/durations.ts';
 import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
@@ -6,7 +7,6 @@ import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { BlossomClient } from './blossom-client.ts';
 import type { JobPoolOwner } from './job-pool.ts';
-import { DAY_MS } from '../../../../shared/mailbox/state.ts';
 
 /** How often an upload is checked. Servers are reported to keep untyped blobs for as little as two days. */
 export const RECHECK_MS = 2 * DAY_MS;

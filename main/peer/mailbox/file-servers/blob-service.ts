@@ -3,10 +3,10 @@
  * (docs/file-servers.md). It runs the senders and loaders, and reads and writes the letters' blob sections.
  */
 import { files as fileSystem } from '#platform/files';
+import { HOUR_MS } from '../../../../shared/durations.ts';
 import { SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { type BlobSection, HAS_MAX } from '../../../../shared/mailbox/blob-section.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
-import { HOUR_MS } from '../../../../shared/mailbox/state.ts';
 import type { FileMail, MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';

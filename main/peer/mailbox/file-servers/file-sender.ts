@@ -2,8 +2,9 @@
  * Keeps a file on the group's servers while an absent device lacks it. Its author uploads it at once. Any holder checks the servers
  * every two days for two weeks, and at any age when a device asks for the file.
  */
+import { HOUR_MS } from '../../../../shared/durations.ts';
 import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
-import { HOUR_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { FileMail } from '../../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';

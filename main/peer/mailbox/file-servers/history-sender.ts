@@ -2,6 +2,7 @@
  * Seals the entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob keeps texts that are deleted
  * later, so its key is random, and it is deleted as soon as those devices have it.
  */
+import { DAY_MS, HOUR_MS } from '../../../../shared/durations.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import {
   HISTORY_PARTS_MAX,
@@ -11,7 +12,7 @@ import {
 } from '../../../../shared/mailbox/blob-section.ts';
 import { encodeRun, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
 import { turnMsOf } from '../../../../shared/mailbox/planner.ts';
-import { DAY_MS, HOUR_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
