@@ -1,4 +1,4 @@
-/** What the mailbox asks of Web Push, which rings phones for the mail that is posted. */
+/** The Web Push interface that the mailbox uses to notify phones of posted mail. */
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';

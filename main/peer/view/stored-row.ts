@@ -51,7 +51,10 @@ const IS_SIGNED =
 
 export const COLUMNS = `place, seq, id, kind, ${AUTHOR}, sent_at, body, ${IS_SIGNED}, more, topic`;
 
-/** Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages. */
+/**
+ * Indexed by the stored `kind` code. Kinds that can be unread come first, then the other messages.
+ * The index is stored: append new kinds, or raise `VERSION` in view-file.ts.
+ */
 const KINDS = [
   'text',
   'unknown',

@@ -1,4 +1,4 @@
-/** Says why the chat cannot run in this tab, and offers the way on. */
+/** Says why the chat cannot run in this tab, and offers a remedy. */
 import type { ReactElement } from 'react';
 import { pageTexts } from '../i18n/texts.ts';
 import type { Obstacle } from '../messages.ts';

@@ -1,4 +1,4 @@
-/** Lets a copy of a group's data, which has met its original, go on as another device of the user. */
+/** Turns a copied data folder into a new device of the user, after an id conflict with the original. */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../../shared/model.ts';
