@@ -44,7 +44,7 @@ export function archivedName(name: string): string {
 }
 
 /** The message, as several if its text is longer than an archive allows. */
-export function withinLimit(message: ArchivedMessage): readonly ArchivedMessage[] {
+export function splitToLimit(message: ArchivedMessage): readonly ArchivedMessage[] {
   const parts: ArchivedMessage[] = [];
   let rest = message;
   while (rest.text.length > MESSAGE_LENGTH_MAX) {

@@ -6,7 +6,7 @@ import {
   archivedName,
   ARCHIVE_BYTES_MAX,
   ARCHIVE_MESSAGES_MAX,
-  withinLimit,
+  splitToLimit,
 } from './archive.ts';
 import type { ImportedChat } from './imported-chat.ts';
 import { type JsonPath, JsonSplitter } from './json-splitter.ts';
@@ -60,7 +60,7 @@ export async function readTelegram(
       }
       const message = telegramMessage(value);
       if (message === null) skipped.push(line);
-      else messages.push(...withinLimit(message));
+      else messages.push(...splitToLimit(message));
       if (message !== null && isPartial(value)) partial.push(line);
       length += message?.text.length ?? 0;
       if (messages.length + skipped.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });

@@ -5,7 +5,12 @@
  */
 import { lazy } from '../lazy.ts';
 import { archivedName, NAME_LENGTH_MAX } from './archive.ts';
-import { type Authored, isOwnWords, type RawMessage, startsWithMark } from './whatsapp-message.ts';
+import {
+  type Authored,
+  isSystemText,
+  type RawMessage,
+  startsWithMark,
+} from './whatsapp-message.ts';
 
 /** All lines that have the same words before their first colon. */
 interface Head {
@@ -79,7 +84,7 @@ export class WhatsAppAuthors {
     if (!isLabel) return void head.plain.push(text);
     head.labels.set(label, (head.labels.get(label) ?? 0) + 1);
     // An iPhone puts an attachment's placeholder after the caption, which may end with a colon.
-    if (!message.isMarked && isOwnWords(after, message.isIphone)) head.proven.add(label);
+    if (!message.isMarked && isSystemText(after, message.isIphone)) head.proven.add(label);
   }
 
   split(message: RawMessage): Authored {

@@ -50,7 +50,7 @@ export interface Authored {
 }
 
 /** Whether WhatsApp has put this text right after a name: Android's placeholder, or an iPhone's notice. */
-export function isOwnWords(text: string, isIphone: boolean): boolean {
+export function isSystemText(text: string, isIphone: boolean): boolean {
   if (!isIphone) return PLACEHOLDER.test(text) && MEDIA_WORD.test(text);
   return /^\u200e\p{L}/u.test(text) && !OMITTED_WORD.test(text);
 }

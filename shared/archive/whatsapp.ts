@@ -5,7 +5,7 @@ import {
   type ArchivedMessage,
   type ArchiveError,
   archivedName,
-  withinLimit,
+  splitToLimit,
 } from './archive.ts';
 import type { LocalDay, LocalTime } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';
@@ -180,7 +180,7 @@ async function chatOf(
     const { line, time } = message;
     const [authored, above] = [authors.split(message), messages.at(-1)?.time ?? time];
     const content = reader.read(message, authored);
-    messages.push(...withinLimit({ time, ...content }));
+    messages.push(...splitToLimit({ time, ...content }));
     if (authored.isDoubtful) unclearName.push(line);
     // Late messages step back by minutes. That is only worth a warning if it brings a new person into the chat.
     const compared = seen.has(content.author) ? 10 : 16;

@@ -22,7 +22,7 @@ export function orientationIn(exif: Uint8Array): number | null {
 }
 
 /** Whether width and height are swapped when the picture is displayed. */
-export function isQuarterTurn(orientation: number | null): boolean {
+export function swapsDimensions(orientation: number | null): boolean {
   return orientation !== null && orientation >= 5;
 }
 

@@ -5,7 +5,7 @@
 import { type Attachment, PIXELS_MAX } from '../record/attachment.ts';
 import { brandsOf, isBoxed, loadBox, topBoxesOf } from './boxes.ts';
 import { type ByteSource, indexOfLatin1, latin1At, unlessMalformed } from './bytes.ts';
-import { isQuarterTurn } from './exif.ts';
+import { swapsDimensions } from './exif.ts';
 import { headerOfHeif } from './heif.ts';
 import { headerOfJpeg } from './jpeg.ts';
 import { readSniffHead, sniffMedia } from './sniff.ts';
@@ -43,8 +43,8 @@ function fitsRecord({ height, width }: Size): boolean {
 
 /** Whether Chromium swaps the picture's width and height. Chromium ignores the orientation of WebP. */
 function isTurned(type: string, head: Uint8Array): boolean {
-  if (type === 'image/jpeg') return isQuarterTurn(headerOfJpeg(head)?.orientation ?? null);
-  if (type === 'image/png') return isQuarterTurn(orientationOfPng(head));
+  if (type === 'image/jpeg') return swapsDimensions(headerOfJpeg(head)?.orientation ?? null);
+  if (type === 'image/png') return swapsDimensions(orientationOfPng(head));
   return type === 'image/avif' && headerOfHeif(head)?.isTurned === true;
 }
 

@@ -10,7 +10,7 @@ import { openRecoveryNote } from '../../../main/peer/groups/recovery/recovery-no
 import { decodeNote, encodeNote } from '../../../main/peer/groups/user/note-format.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Sealer } from '../../../main/peer/mailbox/envelope.ts';
-import { boxOfSecret, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';
+import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { decodeDirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
 import { assertInvariant, type FuzzTarget } from '../fuzz-target.ts';
@@ -53,7 +53,7 @@ async function layers(): Promise<readonly Layer[]> {
   );
   const whole = readRecoveryFile(file);
   const [box, terms] = [
-    boxOfSecret(secret),
+    x25519PublicKeyOf(secret),
     { invite: keyOf(1), group: new Uint8Array(16), person: keyOf(2), name: 'Ben' },
   ];
   const sealer = new Sealer({ box, boxSecret: secret });

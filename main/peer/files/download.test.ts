@@ -37,7 +37,7 @@ async function transfer(sizesToFetch: readonly number[]) {
   const connections = {
     send: (to: number, want: FileFrame) => want.kind === 'want' && wants.push({ to, want }),
     room: () => 64 * 1024,
-    noteAsked: () => undefined,
+    adjustInFlight: () => undefined,
   };
   const fetching = new Download({ sizesToFetch }, { digest, first: 0, connections, blobs });
   /** Ada answers all of her requests; the other peers answer none. */

@@ -55,7 +55,7 @@ export interface DownloadConnections {
   /** How many more bytes may be requested from this peer now. */
   readonly room: (from: PeerId) => number;
   /** Adjusts the bytes in flight: positive when requested, negative when received or abandoned. */
-  readonly noteAsked: (from: PeerId, bytes: number) => void;
+  readonly adjustInFlight: (from: PeerId, bytes: number) => void;
 }
 
 type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
@@ -124,7 +124,7 @@ export class Download {
   #drop(from: PeerId): void {
     const parts = this.#sources.get(from)?.parts ?? [];
     this.#sources.delete(from);
-    for (const part of parts) this.#connections.noteAsked(from, part.arrived - part.asked);
+    for (const part of parts) this.#connections.adjustInFlight(from, part.arrived - part.asked);
   }
 
   /** Drops all sources. The download continues if a peer sends HAVE again. */
@@ -164,7 +164,7 @@ export class Download {
       from: part.asked,
       length,
     });
-    this.#connections.noteAsked(from, length);
+    this.#connections.adjustInFlight(from, length);
     part.asked += length;
     return true;
   }
@@ -238,7 +238,7 @@ export class Download {
     source.lastAt = monotonicNow();
     part.bytes.set(bytes, at);
     part.arrived += bytes.length;
-    this.#connections.noteAsked(from, -bytes.length);
+    this.#connections.adjustInFlight(from, -bytes.length);
     if (endsList || part.arrived === part.bytes.length) await this.#store(from, part);
   }
 
@@ -280,7 +280,7 @@ export class Download {
     for (const [from, source] of this.#sources) {
       if (only !== null && only !== from) continue;
       for (const part of source.parts) {
-        if (part.piece === piece) this.#connections.noteAsked(from, part.arrived - part.asked);
+        if (part.piece === piece) this.#connections.adjustInFlight(from, part.arrived - part.asked);
       }
       source.parts = source.parts.filter((part) => part.piece !== piece);
     }

@@ -84,13 +84,13 @@ export class FileExchange {
 
   /** Whether at least `enough` of these peers have the complete file. */
   async hasReplicas(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
-    return (await this.#replicas.ownersAmong(peers, enough, digest)).size >= enough;
+    return (await this.#replicas.holdersAmong(peers, enough, digest)).size >= enough;
   }
 
   /** Asks all connected peers whether they have a file. No reply counts as no. */
   async survey(digest: string): Promise<void> {
     const asked = [...this.#peers.keys()];
-    const owners = await this.#replicas.ownersAmong(asked, asked.length, digest);
+    const owners = await this.#replicas.holdersAmong(asked, asked.length, digest);
     for (const [id, key] of this.#peers) {
       if (asked.includes(id) && !owners.has(id)) this.#options.heard(digest, key, false);
     }
@@ -108,7 +108,7 @@ export class FileExchange {
     const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
       room: (from: PeerId) => this.#flows.room(from),
-      noteAsked: (from: PeerId, bytes: number) => this.#flows.noteAsked(from, bytes),
+      adjustInFlight: (from: PeerId, bytes: number) => this.#flows.adjustInFlight(from, bytes),
     };
     this.#downloads.set(digest, new Download(file, { digest, first, connections, blobs }));
   }

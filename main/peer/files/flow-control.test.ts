@@ -13,16 +13,16 @@ test('on a fast connection, requests are sent in batches rather than one per PAR
       return new Promise(() => undefined);
     };
     flows = new DownloadFlowControl({ ping, ask: () => undefined });
-    flows.noteAsked(1, PART_BYTES_MAX);
+    flows.adjustInFlight(1, PART_BYTES_MAX);
   });
   const ask = (): number => {
     let parts = 0;
-    for (; flows.room(1) > 0; parts++) flows.noteAsked(1, PART_BYTES_MAX);
+    for (; flows.room(1) > 0; parts++) flows.adjustInFlight(1, PART_BYTES_MAX);
     return parts;
   };
   expect(ask()).toBe(63);
   const batches = Array.from({ length: 32 }, () => {
-    flows.noteAsked(1, -PART_BYTES_MAX);
+    flows.adjustInFlight(1, -PART_BYTES_MAX);
     return ask();
   });
   expect(batches.filter((parts) => parts > 0)).toEqual([16, 16]);

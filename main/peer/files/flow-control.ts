@@ -47,7 +47,7 @@ export class DownloadFlowControl {
   }
 
   /** Adjusts the bytes in flight: positive when requested, negative when received or abandoned. */
-  noteAsked(from: PeerId, bytes: number): void {
+  adjustInFlight(from: PeerId, bytes: number): void {
     const flow = this.#flows.get(from) ?? {
       window: new CongestionWindow(),
       open: 0,

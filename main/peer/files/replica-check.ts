@@ -24,7 +24,7 @@ export class ReplicaCheck {
   }
 
   /** Those of `peers` that report a complete copy. Resolves early once there are `enough`. */
-  ownersAmong(
+  holdersAmong(
     peers: readonly PeerId[],
     enough: number,
     digest: string,

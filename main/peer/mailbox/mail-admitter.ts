@@ -39,7 +39,7 @@ export interface MailAdmitterDeps {
   readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
   readonly outbox: Outbox;
-  readonly roster: Pick<MailRoster, 'isShutOut' | 'view'>;
+  readonly roster: Pick<MailRoster, 'isForbiddenBrowser' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   readonly state: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
@@ -194,7 +194,8 @@ export class MailAdmitter {
     const { core, group, roster } = this.#deps;
     const isGenuine = (one: Message): boolean =>
       group.signatures?.isIntact(one) === true && group.isSigned(one);
-    const mayWrite = group.roster?.isMember(author.key) === true && !roster.isShutOut(author.key);
+    const mayWrite =
+      group.roster?.isMember(author.key) === true && !roster.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The name comes first, for the notification.
     core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });

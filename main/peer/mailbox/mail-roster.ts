@@ -44,17 +44,17 @@ export class MailRoster {
 
   /** The current members' devices, this one included, except browsers while those are forbidden. */
   get devices(): readonly MailDevice[] {
-    return this.#published.filter(({ member }) => !this.isShutOut(member.key));
+    return this.#published.filter(({ member }) => !this.isForbiddenBrowser(member.key));
   }
 
   /** Whether `key` is another member's browser, and those are forbidden. */
-  isShutOut(key: PeerKey): boolean {
+  isForbiddenBrowser(key: PeerKey): boolean {
     const { group, members } = this.#deps;
     return group.refusalForLearner(key) !== null && key !== group.self && members.isLearner(key);
   }
 
   get hasShutOut(): boolean {
-    return this.#published.some(({ member }) => this.isShutOut(member.key));
+    return this.#published.some(({ member }) => this.isForbiddenBrowser(member.key));
   }
 
   /** A device for whose key nothing can be sealed counts as none. */

@@ -476,7 +476,7 @@ export class MailService {
       (one) =>
         one.letter.welcome === null &&
         this.#reader.isFromMember(one) &&
-        !this.#owner.roster.isShutOut(one.letter.sender.key),
+        !this.#owner.roster.isForbiddenBrowser(one.letter.sender.key),
     );
     await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
   }

@@ -5,8 +5,8 @@ import {
   KNOWN_AFTER_MS,
   HANDSHAKES_A_SECOND,
   HANDSHAKES_A_SECOND_PER_SOURCE,
-  HANDSHAKES_AT_ONCE,
-  HANDSHAKES_AT_ONCE_PER_SOURCE,
+  CONCURRENT_HANDSHAKES_MAX,
+  CONCURRENT_HANDSHAKES_PER_SOURCE,
 } from './limits.ts';
 
 /** A limiter with a fake clock, and a list of the evicted connections. */
@@ -22,7 +22,7 @@ function setUp() {
 test('over the per-source limit, only that source’s oldest connection is evicted', () => {
   const { enter, sentAway } = setUp();
   enter('10.0.0.1');
-  const last = HANDSHAKES_AT_ONCE_PER_SOURCE + 2;
+  const last = CONCURRENT_HANDSHAKES_PER_SOURCE + 2;
   for (let i = 1; i <= last; i++) expect(enter('10.0.0.2', `${i}`)).not.toBeNull();
   expect(sentAway).toEqual(['1', '2']);
 });
@@ -52,7 +52,7 @@ test('a source over its rate limit is refused until its bucket refills', () => {
 test('over the total limit, the source with the most connections is evicted from', () => {
   const { clock, enter, sentAway } = setUp();
   enter('10.0.0.1', 'joiner');
-  for (let i = 1; i < HANDSHAKES_AT_ONCE; i++) {
+  for (let i = 1; i < CONCURRENT_HANDSHAKES_MAX; i++) {
     clock.now += 1_000 / HANDSHAKES_A_SECOND;
     enter(i % 2 === 0 || i > 90 ? `10.1.0.${i}` : '10.0.0.2', i % 2 === 0 ? 'few' : 'many');
   }

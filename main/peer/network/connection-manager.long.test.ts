@@ -25,8 +25,8 @@ import {
   HANDSHAKE_MS,
   STRANGERS_BYTES_PER_SECOND,
   SEND_BUFFER_BYTES_MAX,
-  SILENT_MS,
-  HANDSHAKES_AT_ONCE_PER_SOURCE,
+  IDLE_TIMEOUT_MS,
+  CONCURRENT_HANDSHAKES_PER_SOURCE,
   UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from './limits.ts';
 import type { Transport } from './transport.ts';
@@ -223,7 +223,7 @@ describe('an unauthenticated client', () => {
 
   test('cannot lock others out by opening many connections', async () => {
     const a = await listening({ id: 1 });
-    const count = HANDSHAKES_AT_ONCE_PER_SOURCE + 5;
+    const count = CONCURRENT_HANDSHAKES_PER_SOURCE + 5;
     const many = await Promise.all(Array.from({ length: count }, () => raw(a, { id: 9 })));
     expect(await joined(a, { id: 2 })).toBe('up');
     for (const each of many.slice(0, 5)) expect(await each.next()).toBeNull();
@@ -574,7 +574,7 @@ describe('an idle connection', () => {
   test('stays up while the peer answers pings', async () => {
     ownTheClock();
     const { peers } = await cabled();
-    await pass((3 * SILENT_MS) / 1_000);
+    await pass((3 * IDLE_TIMEOUT_MS) / 1_000);
     for (const peer of peers) {
       expect([peer.count('up'), peer.count('down')]).toEqual([1, 0]);
       expect(peer.count('bytes')).toBeGreaterThan(2);
@@ -586,7 +586,7 @@ describe('an idle connection', () => {
     const { peers, cables } = await cabled();
     await pass(1);
     for (const cable of cables) cable.freeze();
-    await pass(SILENT_MS / 1_000 + 2);
+    await pass(IDLE_TIMEOUT_MS / 1_000 + 2);
     for (const peer of peers) {
       await peer.until(() => peer.count('up') > 1 && peer.up.length === 1, 'linked again');
     }

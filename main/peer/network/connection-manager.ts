@@ -43,12 +43,12 @@ import {
 } from './connection/handshake.ts';
 import {
   FAR_PROBE_MS,
-  FAR_QUIET_MS,
-  FAR_SILENT_MS,
+  FAR_KEEP_ALIVE_MS,
+  FAR_IDLE_TIMEOUT_MS,
   RELAY_BUFFER_BYTES_MAX,
   PROBE_MS,
-  QUIET_MS,
-  SILENT_MS,
+  KEEP_ALIVE_MS,
+  IDLE_TIMEOUT_MS,
 } from './limits.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import type { AuthenticatedPeer, Connections, ConnectionsOptions, Refusal } from './connections.ts';
@@ -359,7 +359,7 @@ class ConnectionManager implements Connections {
   #greeted(connection: Connection, hello: Hello): Refusal | null {
     const { self, nonce } = this.#options;
     const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
-    this.#calls.greetedBy(isSelf ? null : hello.id, connection);
+    this.#calls.onHello(isSelf ? null : hello.id, connection);
     if (isSelf) {
       return { code: 'SELF', message: 'this peer dialled itself' };
     }
@@ -604,8 +604,8 @@ class ConnectionManager implements Connections {
     for (const { connection } of this.#links.values()) {
       const silence = now - connection.lastReadAt;
       const isNear = connection.route().kind === 'direct';
-      if (silence > (isNear ? SILENT_MS : FAR_SILENT_MS)) connection.destroy('silent');
-      else if (silence > (isNear ? QUIET_MS : FAR_QUIET_MS)) connection.ping();
+      if (silence > (isNear ? IDLE_TIMEOUT_MS : FAR_IDLE_TIMEOUT_MS)) connection.destroy('silent');
+      else if (silence > (isNear ? KEEP_ALIVE_MS : FAR_KEEP_ALIVE_MS)) connection.ping();
     }
   }
 }

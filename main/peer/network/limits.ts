@@ -25,10 +25,10 @@ export const CREDENTIALS_BYTES_MAX = 64 * 1024;
  * Concurrent unauthenticated connections from one source. A group of 50 that starts together on one machine stays below
  * it. Beyond it the oldest is closed, and an honest peer redials.
  */
-export const HANDSHAKES_AT_ONCE_PER_SOURCE = 64;
+export const CONCURRENT_HANDSHAKES_PER_SOURCE = 64;
 
 /** Concurrent unauthenticated connections from all sources: about 10 MB of memory. */
-export const HANDSHAKES_AT_ONCE = 256;
+export const CONCURRENT_HANDSHAKES_MAX = 256;
 
 /**
  * New connections a second from one source. Each costs a key exchange, 0.5 ms of CPU; beyond the limit they are closed
@@ -111,7 +111,7 @@ export const READ_COSTS_BYTES = 512;
  * Reads and frames that are processed from one connection before yielding to the event loop. That costs it nothing
  * while the others are idle.
  */
-export const WORK_AT_ONCE = 256;
+export const WORK_PER_TURN_MAX = 256;
 
 /**
  * Reads allowed on a connection during its handshake and while it closes, when no budget applies. An honest peer needs
@@ -187,7 +187,7 @@ export const CONNECT_MS = 1_500;
 export const WINDOWS_CONNECT_MS = 3_500;
 
 /** TLS handshake timeout, milliseconds: one round trip and a key exchange. */
-export const SECURE_MS = 3_000;
+export const CRYPTO_HANDSHAKE_MS = 3_000;
 
 /** Hole-punching timeout, milliseconds: with two restrictive NATs it takes about ten seconds to fail. */
 export const PUNCH_MS = 15_000;
@@ -229,7 +229,7 @@ export const RELAY_CALLS_A_SECOND = 2;
 export const RELAY_BUFFER_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Frames of one tick are copied into one write up to this many bytes; above, copying costs more. */
-export const GATHER_BYTES_MAX = 128 * 1024;
+export const COALESCE_BYTES_MAX = 128 * 1024;
 
 /**
  * How long an existing connection may take to answer a ping before a new one of the same peer replaces it,
@@ -247,21 +247,21 @@ export const FAR_PROBE_MS = 1_500;
 export const ACTIVITY_REPORT_MS = 20;
 
 /** Idle time after which an established connection is pinged, milliseconds. */
-export const QUIET_MS = 3_000;
+export const KEEP_ALIVE_MS = 3_000;
 
 /**
  * Idle time after which a connection is closed, milliseconds. After an outage TCP's own retransmission backs off for up
  * to two minutes; redialling finds the peer within seconds.
  */
-export const SILENT_MS = 6_000;
+export const IDLE_TIMEOUT_MS = 6_000;
 
 /**
- * {@link QUIET_MS} and {@link SILENT_MS} for connections through the DHT or a relay, where a NAT may change its address
+ * {@link KEEP_ALIVE_MS} and {@link IDLE_TIMEOUT_MS} for connections through the DHT or a relay, where a NAT may change its address
  * without notice, as on a train. Heartbeats come at least once a second and pings are answered at once, so these are
  * long enough.
  */
-export const FAR_QUIET_MS = 1_500;
-export const FAR_SILENT_MS = 3_000;
+export const FAR_KEEP_ALIVE_MS = 1_500;
+export const FAR_IDLE_TIMEOUT_MS = 3_000;
 
 /** The first redial delay, milliseconds; doubles up to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;

@@ -226,7 +226,7 @@ export class OutboundConnections {
   }
 
   /** Records the id in the other side's HELLO; null if this peer has dialled itself. */
-  greetedBy(id: PeerId | null, connection: Connection): void {
+  onHello(id: PeerId | null, connection: Connection): void {
     const call = this.#answered.get(connection);
     if (call?.target) this.#dialler.learned(call.target, id, call.address);
   }

@@ -13,7 +13,7 @@ import type { LimiterSlot } from './connection-limiter.ts';
 import { createNonce } from '../keys/identity.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import { FRAME } from './connection/handshake.ts';
-import { RELAY_CALLS_A_SECOND, SECURE_MS } from './limits.ts';
+import { RELAY_CALLS_A_SECOND, CRYPTO_HANDSHAKE_MS } from './limits.ts';
 import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
 
 /**
@@ -96,7 +96,7 @@ export class Relay {
         resolve(channel);
       };
       const stream = this.#open(through, call, () => settle(null));
-      const timer = setTimeout(() => stream.destroy(), SECURE_MS);
+      const timer = setTimeout(() => stream.destroy(), CRYPTO_HANDSHAKE_MS);
       this.#send(through, call, { kind: 'call' });
       // TLS starts only after the answer: most dialled peers are offline, and a handshake costs a thousand times the call.
       stream.onAnswered = () => {

@@ -21,7 +21,7 @@ export type OnSecured = (secured: Pick<Channel, 'stream' | 'binding'>) => void;
 export interface Tunnel {
   /** Starts the TLS handshake as the client. */
   readonly connect: (secured: OnSecured) => void;
-  /** Waits for the TLS handshake as the server, for `SECURE_MS` at most. */
+  /** Waits for the TLS handshake as the server, for `CRYPTO_HANDSHAKE_MS` at most. */
   readonly accept: (secured: OnSecured) => void;
   /** Takes ciphertext from the other end, or null at its end. False if the buffer is full; the bytes are taken all the same. */
   readonly push: (bytes: Uint8Array | null) => boolean;

@@ -18,7 +18,7 @@ export interface OpenedNote {
 }
 
 /** The X25519 public key of a private one, hex. */
-export function boxOfSecret(secret: Uint8Array): string {
+export function x25519PublicKeyOf(secret: Uint8Array): string {
   return hexOf(x25519.getPublicKey(secret));
 }
 
@@ -28,7 +28,7 @@ export class NoteSealer {
 
   /** `secret` is an X25519 private key. */
   constructor(secret: Uint8Array) {
-    this.#sealer = new Sealer({ box: boxOfSecret(secret), boxSecret: secret });
+    this.#sealer = new Sealer({ box: x25519PublicKeyOf(secret), boxSecret: secret });
   }
 
   static of({ privateKey }: Identity): NoteSealer {

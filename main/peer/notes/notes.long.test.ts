@@ -3,7 +3,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../node/testing/peers.ts';
-import { boxOfSecret, NoteSealer } from './note-sealer.ts';
+import { x25519PublicKeyOf, NoteSealer } from './note-sealer.ts';
 import { type Note, NOTE_BYTES_MAX } from './notes.ts';
 
 const keyOf = (peer: Peer) => peer.status().key;
@@ -37,7 +37,7 @@ test('a note reaches its recipient live, after a catch-up and after a restart, a
   const ben = await joinPeer(2, ada.peer);
   const cleo = await joinPeer(1, ada.peer);
   const secret = secureRandomBytes(32);
-  const recipients = { to: [keyOf(cleo.peer)], boxes: [boxOfSecret(secret)] };
+  const recipients = { to: [keyOf(cleo.peer)], boxes: [x25519PublicKeyOf(secret)] };
   const live: Note[] = [];
   cleo.peer.notes.subscribe('direct', (note) => live.push(note));
   await finalAt(cleo.peer, ada.peer.notes.write('direct', encodeUtf8('one'), recipients));

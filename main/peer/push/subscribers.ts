@@ -15,7 +15,7 @@ export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
   readonly records: RecordTracker;
-  readonly roster: Pick<MailRoster, 'isShutOut'>;
+  readonly roster: Pick<MailRoster, 'isForbiddenBrowser'>;
   readonly sealer: Pick<Sealer, 'open'>;
 }
 
@@ -42,7 +42,7 @@ export class Subscribers {
       key !== group.self &&
       group.roster?.isMember(key) === true &&
       !members.departed.has(key) &&
-      !roster.isShutOut(key);
+      !roster.isForbiddenBrowser(key);
     return [...keys].filter(isOther).flatMap((key) => {
       const subscription = this.#subscriptionOf(key);
       return subscription === null || this.ended.has(subscription)

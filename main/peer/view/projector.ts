@@ -29,7 +29,7 @@ import type {
 const EMITTED_ROWS_MAX = 200;
 
 /** A view that lacks more entries than this is far behind: catching up takes longer than a user should wait. */
-const FAR_BEHIND = 5_000;
+const LAG_THRESHOLD = 5_000;
 
 /** The in-memory view starts this many entries before the commit index. */
 const NEWEST = 500;
@@ -186,12 +186,12 @@ export class Projector {
     if (final === null || whole === null || this.#reading !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
-    if (isFirst && final - whole.seq > FAR_BEHIND) {
+    if (isFirst && final - whole.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
     }
     const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
-    const isFull = newest === null || newest.places >= FAR_BEHIND;
+    const isFull = newest === null || newest.places >= LAG_THRESHOLD;
     const next = !isFull && newest.seq < final ? newest : whole;
     const hasBacklog =
       next === whole && (next.seq < final ? !isFull : whole.unindexed > INDEXED_AT_ONCE);

@@ -102,7 +102,7 @@ export class RowWriter {
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);
-    return leaver === null ? NO_PLACES : this.#tables.lists.noteGone(leaver, row.seq);
+    return leaver === null ? NO_PLACES : this.#tables.lists.noteDeparture(leaver, row.seq);
   }
 
   #numberOf(author: PeerKey): number {

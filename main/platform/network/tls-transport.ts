@@ -29,7 +29,7 @@ import {
 } from '../../peer/network/transport.ts';
 import { createCertificate } from './certificate.ts';
 import type { LimiterSlot } from '../../peer/network/connection-limiter.ts';
-import { CONNECT_MS, READ_AHEAD_BYTES, SECURE_MS } from '../../peer/network/limits.ts';
+import { CONNECT_MS, READ_AHEAD_BYTES, CRYPTO_HANDSHAKE_MS } from '../../peer/network/limits.ts';
 import { TcpListener } from './listener.ts';
 import { watchNetwork } from './network-watch.ts';
 
@@ -96,7 +96,7 @@ class TlsTransport {
     const secure = createTlsServer({
       ...TLS,
       ...createCertificate(),
-      handshakeTimeout: SECURE_MS,
+      handshakeTimeout: CRYPTO_HANDSHAKE_MS,
     });
     const slots = admitTo(secure, owner);
     return (socket) => {
@@ -151,7 +151,7 @@ class TlsTransport {
       socket.once('connect', () => {
         isConnected = true;
         clearTimeout(timer);
-        timer = setTimeout(() => socket.destroy(), SECURE_MS);
+        timer = setTimeout(() => socket.destroy(), CRYPTO_HANDSHAKE_MS);
         const secure = beginTls(socket);
         secure.on('error', failed);
         secure.once('secureConnect', () => {

@@ -1,7 +1,7 @@
 /** `Tunnel` on node:tls: a TLS session over a `Duplex` whose bytes the peer carries. */
 import { Duplex } from 'node:stream';
 import { createServer } from 'node:tls';
-import { SECURE_MS } from '../../peer/network/limits.ts';
+import { CRYPTO_HANDSHAKE_MS } from '../../peer/network/limits.ts';
 import type { OpenTunnel, Tunnel, TunnelCarrier } from '../../peer/network/tunnel.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
 import { beginTls, bindingOf, withMinimalReadAhead, TLS } from './tls-transport.ts';
@@ -21,7 +21,11 @@ function openTunnel(carrier: TunnelCarrier, certificate: () => Certificate): Tun
       socket.once('secureConnect', () => secured({ stream: socket, binding: bindingOf(socket) }));
     },
     accept(secured) {
-      const server = createServer({ ...TLS, ...certificate(), handshakeTimeout: SECURE_MS });
+      const server = createServer({
+        ...TLS,
+        ...certificate(),
+        handshakeTimeout: CRYPTO_HANDSHAKE_MS,
+      });
       server.once('secureConnection', (socket) => {
         socket.on('error', () => undefined);
         secured({ stream: socket, binding: bindingOf(socket) });

@@ -9,7 +9,7 @@ import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { ok } from '../../../shared/result.ts';
 import { knockFrame } from '../../peer/network/connection/handshake.ts';
-import { PAGE_CONNECTION_LIMITS, SILENT_MS } from '../../peer/network/limits.ts';
+import { PAGE_CONNECTION_LIMITS, IDLE_TIMEOUT_MS } from '../../peer/network/limits.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
 import { createLogger } from '../logger.ts';
@@ -104,7 +104,7 @@ describe('the WebSocket transport', () => {
     const group = attachGroup(pages, 1);
     stream.write(knockFrame([group.key], 'dialler', binding));
     await expect.poll(() => group.channels.length).toBe(1);
-    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 2 * SILENT_MS });
+    vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 2 * IDLE_TIMEOUT_MS });
     onTestFinished(() => void vi.useRealTimers());
     await new Promise<void>((resolve) => stream.once('close', resolve));
     expect(stream.destroyed).toBe(true);

@@ -1,5 +1,5 @@
 /** Re-encodes a picture through a canvas, which preserves only its pixels. */
-import { isQuarterTurn } from '../../../shared/files/exif.ts';
+import { swapsDimensions } from '../../../shared/files/exif.ts';
 
 /** For each Exif orientation, the matrix that turns the stored pixels upright around their centre. */
 const ORIENTATION_MATRICES: Readonly<Record<number, readonly [number, number, number, number]>> = {
@@ -20,7 +20,7 @@ export async function reEncodePicture(
 ): Promise<Blob> {
   const picture = await createImageBitmap(file);
   const { height, width } = picture;
-  const canvas = isQuarterTurn(orientation)
+  const canvas = swapsDimensions(orientation)
     ? new OffscreenCanvas(height, width)
     : new OffscreenCanvas(width, height);
   const context = canvas.getContext('2d');

@@ -70,7 +70,7 @@ export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
 export const OFFERED_BY_MAX = 16;
 
 /** Appends `sender` to the provenance of an offer from its note. */
-export function passedOnBy<Offer extends Pick<GroupOffer, 'offeredBy'>>(
+export function withProvenance<Offer extends Pick<GroupOffer, 'offeredBy'>>(
   sender: DeviceId,
   offer: Offer,
 ): Offer {

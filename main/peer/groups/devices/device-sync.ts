@@ -7,7 +7,7 @@ import type { SettingsStore } from '../settings-store.ts';
 import { type Heard, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { OfferedGroups } from './offered-groups.ts';
-import { type DeviceNote, deviceNote, passedOnBy } from './device-note.ts';
+import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
 import type { GroupOffers } from './group-offers.ts';
 import type { Membership, Memberships } from './memberships.ts';
@@ -135,7 +135,7 @@ export class DeviceSync {
     if (!memberships.trust().trusts(key)) return 'later';
     if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
     else if (note.kind === 'groups')
-      offered.add(note.groups.map((offer) => passedOnBy(author.device, offer)));
+      offered.add(note.groups.map((offer) => withProvenance(author.device, offer)));
     else if (note.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     deviceStore.save();

@@ -6,7 +6,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { asCarriers, peopleIn } from '../user/running-group.ts';
+import { rankedForDelivery, peopleIn } from '../user/running-group.ts';
 import { awaitedIn } from './device-list.ts';
 import {
   type DeviceNote,
@@ -133,7 +133,7 @@ function isInviter({ own, state, status }: Membership, device: DeviceId): boolea
 
 function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membership[] {
   const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
-  return asCarriers(shared).slice(0, CARRIERS);
+  return rankedForDelivery(shared).slice(0, CARRIERS);
 }
 
 async function send(

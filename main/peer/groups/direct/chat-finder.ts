@@ -8,7 +8,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 import { inviteGroupId } from '../opening/opening.ts';
-import { allRunning, asCarriers, type Running } from '../user/running-group.ts';
+import { allRunning, rankedForDelivery, type Running } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
@@ -173,7 +173,7 @@ export class ChatFinder {
   /** The other person of a chat where it began, and in the best carrier. Elsewhere they may not know the user by an alias yet. */
   partnersIn(chat: Running): readonly Contact[] {
     const origin = this.originOf(chat);
-    const best = everybodyIn(asCarriers(this.groups)).find((one) => this.#isWith(chat, one));
+    const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
     const partners = origin === null ? [] : [origin];
     return best === undefined || best.via === origin?.via ? partners : [...partners, best];
   }

@@ -39,7 +39,7 @@ import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
-import { deleteFirstTexts, forgetFirstTexts, hasLeft, sendFirstTexts } from './first-texts.ts';
+import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 
@@ -293,7 +293,7 @@ export class DirectService {
       }
     }
     await sendFirstTexts(chat, via, offer);
-    if (offer.unsent === undefined || !hasLeft(via, offer)) return;
+    if (offer.unsent === undefined || !isHandedOff(via, offer)) return;
     this.#deps.settings.updateGroupNow(chat.group.ref, { sentAhead: offer.unsent });
     this.#deps.manager.changed();
     delete offer.unsent;

@@ -39,7 +39,7 @@ export async function sendFirstTexts(chat: Running, via: Running, offer: ChatOff
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function hasLeft({ peer }: Running, { firstTexts }: ChatOffer): boolean {
+export function isHandedOff({ peer }: Running, { firstTexts }: ChatOffer): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();

@@ -41,7 +41,7 @@ export class Drafts {
   }
 
   /** Returns an unsent text to the composer, above its current text. */
-  takeBack(text: string): void {
+  restoreUnsent(text: string): void {
     this.#returned = [...this.#returned, text];
     this.#save();
   }

@@ -6,10 +6,10 @@ import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
-import { boxOfSecret } from '../../notes/note-sealer.ts';
+import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
-import { asCarriers, type Running } from '../user/running-group.ts';
+import { rankedForDelivery, type Running } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
@@ -35,7 +35,7 @@ export class FileMaker {
   async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
-    const draft: KnownRecoveryFile = { madeAt, box: boxOfSecret(secret), groups: {} };
+    const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;
     for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
@@ -77,7 +77,7 @@ export class FileMaker {
     opened: readonly Running[],
   ): Promise<void> {
     const isInFile = ({ id }: Running): number => Number(file.groups[id]?.carriers.length === 0);
-    const carriers = asCarriers(opened)
+    const carriers = rankedForDelivery(opened)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
       .slice(0, CARRIERS);
     const made = carriers.length === 0 ? null : await inviteTo(newer, this.#devices);

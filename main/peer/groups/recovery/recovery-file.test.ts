@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { RECOVERY_FILE_BYTES_MAX, RECOVERY_GROUPS_MAX } from '../../../../shared/ipc/recovery.ts';
 import { createIdentity, secureRandomBytes } from '../../keys/identity.ts';
-import { boxOfSecret, NoteSealer } from '../../notes/note-sealer.ts';
+import { x25519PublicKeyOf, NoteSealer } from '../../notes/note-sealer.ts';
 import { reachOf } from './coverage.ts';
 import {
   createRecoveryWords,
@@ -92,16 +92,16 @@ test('the words are read however they are typed, and a wrong one is named', () =
 
 test('the thief of a device cannot open the notes that it has left for the file', () => {
   const [laptop, secret] = [createIdentity(), secureRandomBytes(32)];
-  const inner = sealRecoveryNote(ENTRY, boxOfSecret(secret));
+  const inner = sealRecoveryNote(ENTRY, x25519PublicKeyOf(secret));
   const outer = NoteSealer.of(laptop).seal(
     { channel: 3, content: inner },
     [],
-    [boxOfSecret(secret)],
+    [x25519PublicKeyOf(secret)],
   );
   expect(openRecoveryNote(inner, secret)).toEqual(ENTRY);
   // An envelope begins with its sender's key, whose private half opens it. The inner one names a key that nobody has kept.
   const senderOf = (envelope: Uint8Array) => Buffer.from(envelope.subarray(1, 33)).toString('hex');
-  const again = sealRecoveryNote(ENTRY, boxOfSecret(secret));
+  const again = sealRecoveryNote(ENTRY, x25519PublicKeyOf(secret));
   expect(new Set([outer, inner, again].map(senderOf)).size).toBe(3);
 });
 

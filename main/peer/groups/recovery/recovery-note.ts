@@ -5,7 +5,7 @@
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { Sealer } from '../../mailbox/envelope.ts';
-import { boxOfSecret } from '../../notes/note-sealer.ts';
+import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 
@@ -13,7 +13,7 @@ import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 const SMALLEST_BYTES = 384;
 
 function sealerOf(boxSecret: Uint8Array): Sealer {
-  return new Sealer({ box: boxOfSecret(boxSecret), boxSecret });
+  return new Sealer({ box: x25519PublicKeyOf(boxSecret), boxSecret });
 }
 
 /** `box` is the file's X25519 public key, hex. */

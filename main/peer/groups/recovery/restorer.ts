@@ -7,8 +7,8 @@ import { isCurrentMember, isLive, type MemberEntry } from '../../../../shared/mo
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
-import { boxOfSecret } from '../../notes/note-sealer.ts';
-import { passedOnBy } from '../devices/device-note.ts';
+import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
+import { withProvenance } from '../devices/device-note.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -41,7 +41,7 @@ export class Restorer {
     withheld: GroupRef[],
   ): Promise<boolean> {
     const { data } = this.#deps.store;
-    data.file = { madeAt, box: boxOfSecret(bytesOfHex(secret)), groups: {}, withheld };
+    data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
     data.restoring = { since: Date.now(), secret, retires, groups: {} };
     data.refused = [];
     return this.#join(groups, []);
@@ -89,7 +89,7 @@ export class Restorer {
       if (invite === null) continue;
       restoring.groups[group] = { title, invite, isDone: false };
       // The user may have made another file meanwhile.
-      const isSameFile = file?.box === boxOfSecret(bytesOfHex(restoring.secret));
+      const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
       if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
       offers.push({ group, invite: link, name, offeredBy });
     }
@@ -142,7 +142,7 @@ async function newerGroupsIn(
     .filter(({ author }) => personOf(author, status.members) === selfOf(status))
     .flatMap(({ author, content }) => {
       const entry = openRecoveryNote(content, secret);
-      return entry === null ? [] : passedOnBy(author, entry);
+      return entry === null ? [] : withProvenance(author, entry);
     });
 }
 

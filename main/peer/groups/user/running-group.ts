@@ -35,7 +35,7 @@ export function peopleIn({ status }: Pick<Running, 'status'>): number {
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function asCarriers<Group extends Pick<Running, 'status'>>(
+export function rankedForDelivery<Group extends Pick<Running, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');

@@ -110,7 +110,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   }
 
   returnToDraft({ group, text, topic }: Args<'returnToDraft'>): null {
-    if (this.#options.manager.get(group) !== null) this.#draftOf(group, topic).takeBack(text);
+    if (this.#options.manager.get(group) !== null) this.#draftOf(group, topic).restoreUnsent(text);
     this.#options.onDraftChanged();
     return null;
   }
@@ -169,7 +169,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
       const orphan = this.#draftOf(ref, topic);
-      this.#draftOf(ref, undefined).takeBack(orphan.text());
+      this.#draftOf(ref, undefined).restoreUnsent(orphan.text());
       orphan.setText('');
       store.saveDraftTarget(ref, null, topic);
     }

@@ -17,7 +17,7 @@ import {
   PAUSED_BYTES_MAX,
   UNTHROTTLED_READS_MAX,
   UNAUTHENTICATED_FRAME_BYTES_MAX,
-  WORK_AT_ONCE,
+  WORK_PER_TURN_MAX,
 } from '../limits.ts';
 import type { ReadTraffic } from '../read-budget.ts';
 
@@ -119,14 +119,14 @@ export class FrameReader {
   }
 
   /**
-   * Pauses reading for as long as the owner asks, or for one turn of the event loop after {@link WORK_AT_ONCE}. True if
+   * Pauses reading for as long as the owner asks, or for one turn of the event loop after {@link WORK_PER_TURN_MAX}. True if
    * it paused.
    */
   #pauseIfDue(traffic: Omit<ReadTraffic, 'sentBytes'>): boolean {
     if (this.#state !== 'up') return false;
     const ms = this.#owner.pause(traffic);
     this.#work += traffic.reads + traffic.frames;
-    if (ms === 0 && this.#work < WORK_AT_ONCE) return false;
+    if (ms === 0 && this.#work < WORK_PER_TURN_MAX) return false;
     this.#work = 0;
     this.#stream.pause();
     this.#lastReadAt = performance.now() + ms;

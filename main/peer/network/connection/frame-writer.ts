@@ -1,7 +1,7 @@
 /** Writes frames to one stream, batching those of one tick into one write. */
 import { runtime } from '#platform/runtime';
 import type { ByteStream } from '../byte-stream.ts';
-import { GATHER_BYTES_MAX } from '../limits.ts';
+import { COALESCE_BYTES_MAX } from '../limits.ts';
 import { paddingFor } from './padding.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -66,7 +66,7 @@ export class FrameWriter {
     this.#queuedBytes = 0;
     if (queue.length === 1) {
       this.#stream.write(queue[0] as Uint8Array, taken);
-    } else if (bytes <= GATHER_BYTES_MAX) {
+    } else if (bytes <= COALESCE_BYTES_MAX) {
       this.#stream.write(gather(queue, bytes), taken);
     } else {
       this.#stream.cork();

@@ -10,7 +10,7 @@ import {
   FRAME_BYTES_MAX,
   PARTIAL_FRAMES_BYTES_MAX,
   UNTHROTTLED_READS_MAX,
-  WORK_AT_ONCE,
+  WORK_PER_TURN_MAX,
 } from '../limits.ts';
 import { FrameReader } from './frame-reader.ts';
 import { createConnections } from '../connection-manager.ts';
@@ -84,11 +84,11 @@ test('a member that sends thousands of frames at once does not starve other conn
   const peer = await listening();
   const [busy, other] = [await link(peer, 2), await link(peer, 3)];
   const frame = sealFrame(encodeMessage({ kind: 'leave' }, HEADER_BYTES));
-  const frames = Array.from({ length: 20 * WORK_AT_ONCE }, () => frame);
+  const frames = Array.from({ length: 20 * WORK_PER_TURN_MAX }, () => frame);
   busy.write(Buffer.concat(frames));
   await peer.until(() => peer.count('message') > 0, 'the first');
   await nextTurn();
-  expect(peer.count('message')).toBeLessThanOrEqual(2 * WORK_AT_ONCE);
+  expect(peer.count('message')).toBeLessThanOrEqual(2 * WORK_PER_TURN_MAX);
   other.send(numbered(1));
   await peer.until(() => peer.count('message') === frames.length + 1, 'all of them');
 });

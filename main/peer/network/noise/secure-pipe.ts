@@ -1,7 +1,7 @@
 /** Makes the encrypted stream and the binding of a `Channel` from a `MessagePipe`. Import it dynamically. */
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { SECURE_MS } from '../limits.ts';
+import { CRYPTO_HANDSHAKE_MS } from '../limits.ts';
 import type { Channel, DialFailure } from '../transport.ts';
 import { HandshakeState, type NoiseRole } from './handshake.ts';
 import type { MessagePipe } from './message-pipe.ts';
@@ -16,7 +16,7 @@ export type SecuredPipe = Pick<Channel<NoiseStream>, 'stream' | 'binding'>;
 export function securePipe(
   pipe: MessagePipe,
   role: NoiseRole,
-  timeoutMs = SECURE_MS,
+  timeoutMs = CRYPTO_HANDSHAKE_MS,
 ): Promise<Result<SecuredPipe, DialFailure>> {
   return new Promise((resolve) => {
     const handshake = new HandshakeState(role, PROLOGUE);

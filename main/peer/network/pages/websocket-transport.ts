@@ -3,7 +3,7 @@ import { runtime } from '#platform/runtime';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { type Address, formatAddress } from '../../addresses.ts';
 import type { ByteStream } from '../byte-stream.ts';
-import { SILENT_MS } from '../limits.ts';
+import { IDLE_TIMEOUT_MS } from '../limits.ts';
 import { securePipe } from '../noise/secure-pipe.ts';
 import type { Channel, DialFailure, Transport } from '../transport.ts';
 import { type BinaryWebSocket, webSocketPipe } from './websocket-pipe.ts';
@@ -69,13 +69,13 @@ export class WebSocketTransport implements Transport {
   }
 
   /**
-   * After {@link SILENT_MS} the other side has closed the connection, and a sleeping phone may have missed that. Closing
+   * After {@link IDLE_TIMEOUT_MS} the other side has closed the connection, and a sleeping phone may have missed that. Closing
    * it here makes the peer redial at once. The monotonic clock may stand still during sleep, so this reads the wall clock.
    */
   #watchForSuspension(): void {
     let seenAt = Date.now();
     this.#watch = setInterval(() => {
-      const wasSuspended = Date.now() - seenAt > SILENT_MS;
+      const wasSuspended = Date.now() - seenAt > IDLE_TIMEOUT_MS;
       seenAt = Date.now();
       if (!wasSuspended) return;
       for (const abort of this.#opening) abort();

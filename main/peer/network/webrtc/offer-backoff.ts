@@ -8,7 +8,7 @@ const UNPROMPTED_MAX = 3;
 const STABLE_MS = 30_000;
 
 /** The time, and the counters `Signalling.demand` and `PeerConnections.returns`. */
-export interface Circumstances {
+export interface BackoffConditions {
   readonly now: number;
   readonly demand: number;
   readonly returns: number;
@@ -16,13 +16,13 @@ export interface Circumstances {
 
 export class OfferBackoff {
   #failures = 0;
-  #last: Circumstances | null = null;
+  #last: BackoffConditions | null = null;
 
   get failures(): number {
     return this.#failures;
   }
 
-  isDue({ demand, now, returns }: Circumstances): boolean {
+  isDue({ demand, now, returns }: BackoffConditions): boolean {
     const last = this.#last;
     if (last === null || this.#failures === 0) return true;
     const waitedMs = now - last.now;
@@ -32,7 +32,7 @@ export class OfferBackoff {
   }
 
   /** The attempt that began under these circumstances is over. `livedMs`: how long its connection lasted, if it made one. */
-  ended(begun: Circumstances, livedMs = 0): void {
+  ended(begun: BackoffConditions, livedMs = 0): void {
     this.#failures = livedMs >= STABLE_MS ? 0 : this.#failures + 1;
     this.#last = begun;
   }

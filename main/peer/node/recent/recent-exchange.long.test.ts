@@ -3,15 +3,15 @@ import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { keyOf, messageOf } from '../../../../shared/protocol/testing/entries.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { decodeRecentFrame, encodeRecentFrame } from './recent-frames.ts';
-import { FAR_BEHIND, RecentExchange } from './recent-exchange.ts';
+import { LAG_THRESHOLD, RecentExchange } from './recent-exchange.ts';
 
 test('a newcomer reads the newest messages, with names, topics and hidings, before half of the history', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada', groupName: 'Choir' });
   const topic = { name: 'Trip' };
   await finalAt(ada, ada.messages.nameGroup({ name: 'Our choir' }));
   valueOf(await ada.topics.openTopic(topic));
-  for (let i = 0; i < FAR_BEHIND + 400; i++)
-    ada.messages.enqueueText(i < FAR_BEHIND ? 'x'.repeat(4_000) : 'y', null);
+  for (let i = 0; i < LAG_THRESHOLD + 400; i++)
+    ada.messages.enqueueText(i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y', null);
   const newest = valueOf(await ada.messages.sendMessage('The newest'));
   await finalAt(ada, ada.messages.hideMessage({ message: newest, isHidden: true }));
   const isNewest = ({ message }) => message?.id === newest;
@@ -22,8 +22,8 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
     else seen.status ??= ben.peer.status();
   };
   ben = await startPeer(2, { invite: await linkOf(ada), onFinal });
-  await until(() => expect(ben.peer.status().commit).toBeGreaterThan(FAR_BEHIND + 400));
-  expect(seen.finals).toBeLessThan(FAR_BEHIND / 2);
+  await until(() => expect(ben.peer.status().commit).toBeGreaterThan(LAG_THRESHOLD + 400));
+  expect(seen.finals).toBeLessThan(LAG_THRESHOLD / 2);
   const detached = ben.events
     .filter(({ message }) => message?.isDetached)
     .map(({ message }) => message.payload);
@@ -64,7 +64,7 @@ describe('the limits of the exchange', () => {
       connect(),
       connect({ features: OWN_FEATURES & ~(1 << FEATURE.recent) }),
     ];
-    newer.exchange.noteCommit(2, 10 + FAR_BEHIND);
+    newer.exchange.noteCommit(2, 10 + LAG_THRESHOLD);
     expect(newer.sent).toEqual([]);
     for (const { exchange } of [newer, older, newer]) exchange.noteCommit(2, 9_000);
     expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);

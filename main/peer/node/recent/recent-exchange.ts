@@ -19,7 +19,7 @@ import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent
 import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 
 /** A peer that lacks more entries than this requests the recent messages. */
-export const FAR_BEHIND = 2_000;
+export const LAG_THRESHOLD = 2_000;
 /** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
 const ASK_AGAIN_MS = 2_500;
 /** The longest time for which a catch-up waits for the answer, milliseconds. */
@@ -51,7 +51,7 @@ export class RecentExchange {
   /** By key, so that reconnecting does not refill a bucket. */
   readonly #answers = new Map<PeerKey, TokenBucket>();
   /** A commit index up to this is no reason to ask. */
-  #nearTo: Seq = FAR_BEHIND;
+  #nearTo: Seq = LAG_THRESHOLD;
   #answeredTo: Seq = 0;
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
@@ -74,7 +74,7 @@ export class RecentExchange {
   noteCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#nearTo || theirs <= this.#answeredTo) return;
     const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];
-    this.#nearTo = commit + FAR_BEHIND;
+    this.#nearTo = commit + LAG_THRESHOLD;
     if (theirs <= this.#nearTo || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
       return;
     this.#askedAt = now;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { FAR_BEHIND } from '../recent/recent-exchange.ts';
+import { LAG_THRESHOLD } from '../recent/recent-exchange.ts';
 import { finalAt, linkOf, startPeer, until } from '../testing/peers.ts';
 
 test('a peer whose catch-up is held has the newest messages and can write, and loads the rest once allowed', async () => {
   const { peer: ada } = await startPeer(2, { name: 'Ada' });
-  for (let i = 0; i < FAR_BEHIND + 400; i++) ada.messages.enqueueText('y', null);
+  for (let i = 0; i < LAG_THRESHOLD + 400; i++) ada.messages.enqueueText('y', null);
   await finalAt(ada, ada.messages.sendMessage('The newest'));
   const [consent, asked] = [Promise.withResolvers(), []];
   const holdCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
