@@ -113,7 +113,7 @@ test.runIf(process.platform === 'linux')(
 
     setClock(3, 8);
     await mia.open();
-    await mia.reads('score.pdf');
+    await mia.reads('The score');
     await mia.tap('Friday');
     await mia.say('Who can give me a lift, @Ben?');
     await mia.hasDelivery(t.delivery.sent);
@@ -171,7 +171,7 @@ test.runIf(process.platform === 'linux')(
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();
-    for (const text of [POLL, 'score.pdf', PIN, t.lists.votes(2)]) await dev.reads(text);
+    for (const text of [POLL, '90 kB', PIN, t.lists.votes(2)]) await dev.reads(text);
     await dev.look('4-admitted');
     await dev.close();
     await ada.look('4-evening');

@@ -37,6 +37,6 @@ export function finalArrival(
 }
 
 /** Whether a message stands below one that was written clearly later. Only then is its arrival time worth showing. */
-export function isOutOfOrder(sentAt: number, newestAbove: number): boolean {
-  return newestAbove - sentAt > LATE_MS;
+export function isOutOfOrder(sentAt: number, aboveSentAt: number): boolean {
+  return aboveSentAt - sentAt > LATE_MS;
 }

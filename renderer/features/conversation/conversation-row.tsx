@@ -67,6 +67,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
+  // A greeting is always older than the row of its author's admission, and yet in order.
+  const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
@@ -88,7 +90,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           {...display}
           seqAbove={seqAbove}
           delivery={delivery}
-          arrivedAt={isOutOfOrder(row.sentAt, newestAbove) ? row.arrivedAt : undefined}
+          arrivedAt={isOutOfOrder(row.sentAt, messageAboveAt) ? row.arrivedAt : undefined}
           isLate={isOfOtherDay}
           today={today}
           self={props.self}

@@ -14,6 +14,7 @@ import {
   SAMPLE_NOW,
   snapshot,
   status,
+  joinedRow,
   textRow,
 } from '../../testing/samples.ts';
 import { formatTime } from '../../text/dates.ts';
@@ -104,4 +105,11 @@ test('a late message shows its arrival time only below one that was written clea
   const expected = [false, false, true, false];
   expect(lines.map((line) => line.textContent.includes(words))).toEqual(expected);
   expect(lines.map((line) => line.getAttribute('aria-label').includes(words))).toEqual(expected);
+});
+
+test('a greeting that is older than its author’s admission shows no arrival time', async () => {
+  const late = { sentAt: SAMPLE_NOW - 3_600_000, arrivedAt: SAMPLE_NOW + 60_000 };
+  show([joinedRow(1, [2]), textRow(2, late), textRow(3, late)], whole);
+  await screen.findByText('message 3');
+  expect(document.body.textContent).not.toContain(t.delivery.arrived(formatTime(late.arrivedAt)));
 });
