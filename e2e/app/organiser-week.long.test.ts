@@ -73,7 +73,7 @@ async function sendPollAndScore({ app }) {
 }
 
 async function openChatWith(phone, name) {
-  await phone.tap(t.words.more);
+  await button(phone, t.words.more).click();
   await phone.app.page.getByRole('menuitem', { name: t.people.title, exact: true }).click();
   await button(phone, name).click();
   await button(phone, t.direct.write(name)).click();
@@ -153,10 +153,10 @@ test.runIf(process.platform === 'linux')(
     await cleo.open();
     await cleo.reads(t.direct.wantsToWrite('Ben'));
     await cleo.look('4-asked');
-    await cleo.tap(t.direct.show);
+    await button(cleo, t.direct.show).first().click();
     await cleo.reads('flowers');
     await cleo.look('4-request');
-    await cleo.tap(t.direct.accept);
+    await button(cleo, t.direct.accept).click();
     await cleo.say('Yes, tulips');
     await cleo.hasDelivery(t.delivery.sent);
     await cleo.look('4-answered');

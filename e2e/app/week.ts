@@ -127,7 +127,14 @@ export async function openWeek(launcher: AppLauncher) {
         saveScreenshot: (step) => phone.saveScreenshot(step),
       }),
       close: () => phone.go('about:blank'),
-      open: () => phone.go(home),
+      open: async () => {
+        await phone.go(home);
+        // Without a window manager it never gets the focus, and nothing would count as read.
+        await phone.evaluate(() => {
+          document.hasFocus = () => true;
+          dispatchEvent(new Event('focus'));
+        });
+      },
       say: async (text) => {
         await phone.type('//textarea', text);
         await phone.click(t.composer.send);
