@@ -185,7 +185,6 @@ test.runIf(process.platform === 'linux')(
       .toEqual([expect.stringMatching(/^Read by \d of 4$/)]);
     await mia.look('5-read');
     await mia.close();
-    console.log(wordings);
     expect(wordings.size, [...wordings].join('\n')).toBeLessThanOrEqual(WORDINGS_MAX);
   },
 );
