@@ -9,6 +9,7 @@ import { openWeek } from './week.ts';
 const DESCRIPTION = 'We sing on Tuesdays in the old school.';
 const PIN = 'The concert is on 12 June.';
 const POLL = 'Which evening for the extra rehearsal?';
+const SCORE = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
 const WORDINGS_MAX = 14;
 
 const button = ({ app }, name) => app.page.getByRole('button', { name, exact: true });
@@ -65,11 +66,15 @@ async function sendPollAndScore({ app }) {
     await app.page.getByLabel(t.lists.form.option(at + 1), { exact: true }).fill(day);
   await app.page.getByRole('dialog').getByRole('button', { name: t.lists.form.send }).click();
   await app.conversation.getByText(POLL).waitFor();
-  const buffer = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
-  const score = { name: 'score.pdf', mimeType: 'application/pdf', buffer };
+  const score = { name: 'score.pdf', mimeType: 'application/pdf', buffer: SCORE };
   await app.page.locator('input[type=file]').first().setInputFiles(score);
   await app.page.locator('.file-card').waitFor();
   await app.say('The score, @all');
+}
+
+/** While a file loads, its line shows the progress in place of the size. */
+function hasScore(phone) {
+  return expect.poll(() => phone.textsOf('.file-size')).toEqual([t.files.size(SCORE.length)]);
 }
 
 async function openChatWith(phone, name) {
@@ -152,6 +157,7 @@ test.runIf(process.platform === 'linux')(
     setClock(4, 9);
     await cleo.open();
     await cleo.reads(t.direct.wantsToWrite('Ben'));
+    await hasScore(cleo);
     await cleo.look('4-asked');
     await button(cleo, t.direct.show).first().click();
     await cleo.reads('flowers');
@@ -168,10 +174,14 @@ test.runIf(process.platform === 'linux')(
     await ada.reads('Hello from Dev');
     await ben.open();
     await ben.reads('Yes, tulips');
+    await expect
+      .poll(() => ben.textsOf('.row-delivery'))
+      .toEqual([expect.toBeOneOf([t.delivery.delivered, t.delivery.read])]);
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();
-    for (const text of [POLL, '90 kB', PIN, t.lists.votes(2)]) await dev.reads(text);
+    for (const text of [POLL, PIN, t.lists.votes(2)]) await dev.reads(text);
+    await hasScore(dev);
     await dev.look('4-admitted');
     await dev.close();
     await ada.look('4-evening');
@@ -183,6 +193,7 @@ test.runIf(process.platform === 'linux')(
     await expect
       .poll(() => mia.textsOf('.row-delivery'))
       .toEqual([expect.stringMatching(/^Read by \d of 4$/)]);
+    await hasScore(mia);
     await mia.look('5-read');
     await mia.close();
     expect(wordings.size, [...wordings].join('\n')).toBeLessThanOrEqual(WORDINGS_MAX);

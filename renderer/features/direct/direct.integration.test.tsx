@@ -140,3 +140,13 @@ test('before the chat is accepted, only a text that has left beside the invitati
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
   expect((await screen.findAllByRole('article')).map(tickOf)).toEqual(['sent', 'sending']);
 });
+
+test('once the chat is accepted, a text that has left beside the invitation is delivered', async () => {
+  const direct = { founder: ann.key, to: ben.name };
+  const chat = status({ direct, members: [ann, ben], peers: [], leader: ann.id });
+  const row = textRow(1, { author: ann.key });
+  const app = appView({ groups: [groupCard({ isDirect: true, sentAhead: [row.id] })] });
+  const conversation = conversationOf([row]);
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: chat, conversation }) }));
+  expect(tickOf(await screen.findByRole('article'))).toBe('delivered');
+});

@@ -50,7 +50,10 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (isPassedOn(facts, status, row)) return DELIVERED;
-  if (leftFor.some(isOther) || selectedGroup(facts.app)?.sentAhead?.includes(row.id)) return SENT;
+  // The first texts travel with the invitation, so the person who has accepted it has them.
+  if (selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true)
+    return partnerOf(status) === null ? SENT : DELIVERED;
+  if (leftFor.some(isOther)) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isLacked = row.seq === null || lacking.some(isOther);
