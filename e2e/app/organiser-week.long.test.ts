@@ -70,6 +70,7 @@ async function sendPollAndScore({ app }) {
   await app.page.locator('input[type=file]').first().setInputFiles(score);
   await app.page.locator('.file-card').waitFor();
   await app.say('The score, @all');
+  await app.conversation.getByText('The score').waitFor();
 }
 
 /** While a file loads, its line shows the progress in place of the size. */
@@ -183,6 +184,7 @@ test.runIf(process.platform === 'linux')(
     for (const text of [POLL, PIN, t.lists.votes(2)]) await dev.reads(text);
     await hasScore(dev);
     await dev.look('4-admitted');
+    await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.today('7:'));
     await dev.close();
     await ada.look('4-evening');
     await closeUnasked(ada.app);

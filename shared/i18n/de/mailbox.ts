@@ -105,7 +105,8 @@ export const mailbox = {
     invite: {
       nobodyYet:
         'Noch ist niemand sonst dabei. Lade die anderen ein: Ihr müsst nicht gleichzeitig online sein.',
-      anyTime: 'Ihr müsst nicht gleichzeitig online sein.',
+      anyTime:
+        'Sie können sofort schreiben und sehen den Chat, sobald ein Mitglied Lockstep öffnet.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       grace:

@@ -105,7 +105,7 @@ export const mailbox = {
     },
     invite: {
       nobodyYet: 'Nobody else is in it yet. Invite the others: you need not be online together.',
-      anyTime: 'You need not be online together.',
+      anyTime: 'They can write at once, and see the chat when a member next opens Lockstep.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       grace:
