@@ -7,6 +7,7 @@ import { joinOnSite, serveSite, shownTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
+import { ANY, like } from './text-patterns.ts';
 
 const button = ({ page }: AppDriver, name: string) =>
   page.getByRole('button', { name, exact: true });
@@ -51,7 +52,10 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
       .toEqual(['Is it a surprise for Cleo?', 'It is. Not a word!']);
   }
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
-  await ben.page.getByText(t.direct.label).waitFor();
+  await ben.page
+    .getByRole('banner')
+    .getByText(like(t.people.lastSeen.today(ANY)))
+    .waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');
   await ben.saveScreenshots('direct-chat-phone');
