@@ -4,7 +4,14 @@ import { t } from '../../shared/i18n/texts.ts';
 import { mentionsIn } from '../../shared/names.ts';
 import { keyOf, member, peer, snapshot, status } from '../testing/samples.ts';
 import { holdersOf, ownerNamesOf, readersOf } from './conversation/holders.ts';
-import { authorName, avatarColourOf, describeTyping, deviceName, peopleOf } from './selectors.ts';
+import {
+  authorName,
+  avatarColourOf,
+  describeTyping,
+  deviceName,
+  isOnlyAdmin,
+  peopleOf,
+} from './selectors.ts';
 
 const [ann, ben, annsPhone, bensPhone] = [1, 2, 4, 5].map(keyOf);
 const { presence } = snapshot();
@@ -78,4 +85,14 @@ test('copies and votes are those of devices', () => {
     t.people.ownDevice,
     t.people.deviceOf('Ben'),
   ]);
+});
+
+test('a person with two devices is still the only admin', () => {
+  const withAdmins = (...names: string[]) => ({
+    ...now,
+    members: members.map((one) => ({ ...one, admin: names.includes(one.name) })),
+  });
+  expect(isOnlyAdmin(withAdmins('Ann'))).toBe(true);
+  expect(isOnlyAdmin(withAdmins('Ann', 'Ben'))).toBe(false);
+  expect(isOnlyAdmin(withAdmins('Ben'))).toBe(false);
 });

@@ -318,11 +318,12 @@ export function otherMembersPresence(status: PeerStatus): 'here' | 'away' | 'non
   return away.length > 0 ? 'away' : 'none';
 }
 
-/** Whether the user is the group's only admin. */
-export function isOnlyAdmin({ key, members }: PeerStatus): boolean {
-  // Counts devices, not persons: if the user has a second device, the group keeps an admin when this device leaves.
-  const admins = members.filter((member) => member.admin === true && member.departed !== true);
-  return admins.length === 1 && admins[0]?.key === key;
+/** Whether the user is the group's only admin. Counts persons, since leaving takes all of the user's devices along. */
+export function isOnlyAdmin(status: PeerStatus): boolean {
+  const admins = status.members.filter(
+    ({ admin, departed }) => admin === true && departed !== true,
+  );
+  return admins.length > 0 && admins.every(({ key }) => isSelf(status, key));
 }
 
 /** The leader, possibly reachable only through another peer; null if there is none. */
