@@ -4,7 +4,7 @@
  * when they rise. On a busy computer only some replies are late; on a congested connection all are.
  */
 
-/** The most data that a text queues behind at the minimum window: 17 ms at 2 Mbit/s. */
+/** The smallest window. A text then waits behind at most this much file data: 17 ms at 2 Mbit/s. */
 const WINDOW_BYTES_MIN = 4 * 1024;
 const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 const WINDOW_BYTES_FIRST = 32 * 1024;

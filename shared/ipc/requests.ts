@@ -332,7 +332,7 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites to an open group; handled by main/peer/groups/group-invites.ts. */
+/** Invites to an open group; handled by main/peer/groups/open/group-invites.ts. */
 export const INVITE_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
@@ -342,7 +342,7 @@ export const INVITE_REQUESTS = {
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
 };
 
-/** Handled by main/peer/groups/key-verification.ts. */
+/** Handled by main/peer/groups/open/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
   getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
@@ -353,7 +353,7 @@ export const SAFETY_NUMBER_REQUESTS = {
   confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
 };
 
-/** Reading the conversation; handled by main/peer/groups/conversation-queries.ts. */
+/** Reading the conversation; handled by main/peer/groups/open/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
@@ -377,7 +377,7 @@ export const QUERY_REQUESTS = {
   findPlace: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): Place => 1),
 };
 
-/** Sending and downloading attachments in an open group; handled by main/peer/groups/group-files.ts. */
+/** Sending and downloading attachments in an open group; handled by main/peer/groups/open/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
   beginFile: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),

@@ -33,7 +33,7 @@ const subscription = v.object({
   previews: v.boolean(),
   /** “New message” in the user's language. */
   notice: text(64),
-  /** “# new messages” and “You are in!”, likewise. Older pages name neither. */
+  /** Localised “# new messages” and “You are in!”; absent from older pages. */
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
   /** What another person has done about a direct chat, in the user's language. Older pages name none. */

@@ -52,7 +52,7 @@ export function mayMove(
 }
 
 /** Distinct emoji per message; further ones are ignored. */
-const REACTIONS_MAX = 40;
+const EMOJI_PER_MESSAGE_MAX = 40;
 
 /** The content of a message by this author after applying the changes in order. */
 export function contentAfterChanges(
@@ -142,7 +142,7 @@ function react(
   const by = reactions.get(emoji);
   if (isOn) {
     if (by !== undefined) by.add(author);
-    else if (reactions.size < REACTIONS_MAX) reactions.set(emoji, new Set([author]));
+    else if (reactions.size < EMOJI_PER_MESSAGE_MAX) reactions.set(emoji, new Set([author]));
   } else if (by?.delete(author) === true && by.size === 0) reactions.delete(emoji);
 }
 

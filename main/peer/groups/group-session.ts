@@ -61,7 +61,7 @@ import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
 import { OpenGroup } from './open/open-group.ts';
 import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
-import { StatusPollThrottle } from './status-throttle.ts';
+import { StatusPollThrottle } from './status-poll-throttle.ts';
 
 export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;

@@ -24,7 +24,7 @@ export class SubscriptionStore {
     this.#deps = deps;
   }
 
-  /** Signs a new version of this device's, unless the stored one is the same. Returns whether it did. */
+  /** Signs this device's subscription if it has changed. Returns whether it did. */
   setOwn(subscription: Subscription | null): boolean {
     const { identity, state } = this.#deps;
     const owner = identity.publicKey;

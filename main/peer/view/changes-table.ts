@@ -46,7 +46,7 @@ const STORED = {
 } as const;
 
 /** Reactions per person and message; further ones are ignored. */
-const REACTIONS_MAX = 40;
+const REACTIONS_PER_PERSON_MAX = 40;
 
 /**
  * A message with this many changes ignores further reactions. A malicious member can invent any number of identities,
@@ -143,7 +143,7 @@ function prepare(db: SqlDatabase) {
     react: db.prepare(
       `INSERT INTO changes (seq, id, message, author, sent_at, type, emoji)
        SELECT ?, ?, ?, ?, ?, ${REACTION}, ?
-       WHERE ${REACTIONS_MAX} > (
+       WHERE ${REACTIONS_PER_PERSON_MAX} > (
          SELECT count(*) FROM changes WHERE message = ? AND author = ? AND type = ${REACTION})
        AND ${CHANGES_MAX} > (
          SELECT count(*) FROM (SELECT 1 FROM changes WHERE message = ? LIMIT ${CHANGES_MAX}))`,

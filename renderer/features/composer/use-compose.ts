@@ -27,7 +27,7 @@ export interface SubmittedText {
 
 export function useCompose(hasFiles: boolean) {
   const draftTarget = useChat((state) => state.draftTarget);
-  const { noteDiscarded, openDialog } = useActions();
+  const { setDiscardedRecording, openDialog } = useActions();
   const edit = useEdit();
   const draft = useDraft(draftTarget?.kind === 'reply' ? draftTarget.message : null, hasFiles);
   const active = edit ?? draft;
@@ -44,7 +44,7 @@ export function useCompose(hasFiles: boolean) {
     link,
     send: (): void => {
       if (text.trim() === '' && !(hasFiles && draftTarget?.kind !== 'edit')) return;
-      noteDiscarded(null);
+      setDiscardedRecording(null);
       const form = edit === null && !hasFiles ? parseListCommand(text) : null;
       if (form !== null) {
         active.change('');

@@ -109,7 +109,7 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
       const chosen = outcome.current;
       if (chosen.kind === 'sent') void actions.sendRecording({ ...recorded, re: chosen.re });
       else if (chosen.kind === 'kept') actions.keepRecording(recorded);
-      else actions.noteDiscarded(recorded);
+      else actions.setDiscardedRecording(recorded);
     });
     const stopBeforeUnload = onBeforeUnload(() => {
       now.stop();
@@ -140,13 +140,13 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
 
 /** Offers to restore the last discarded recording. */
 export function DiscardedRecording({ refocus }: { readonly refocus: () => void }) {
-  const { keepRecording, noteDiscarded } = useActions();
+  const { keepRecording, setDiscardedRecording } = useActions();
   const recorded = useChat((state) =>
     state.discarded !== null && isDraftShown(state, state.discarded) ? state.discarded : null,
   );
   if (recorded === null) return null;
   const end = (): void => {
-    noteDiscarded(null);
+    setDiscardedRecording(null);
     refocus();
   };
   return (

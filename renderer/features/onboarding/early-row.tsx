@@ -1,4 +1,4 @@
-/** A text that is in no log here yet, in the parts and styles of the message that it will become. */
+/** Renders an early message like a sent one. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -70,7 +70,7 @@ export interface DraftAttachmentActions {
   /** Attaches a recording to its group's draft, for playback and sending. */
   readonly keepRecording: (recorded: VoiceRecording) => void;
   /** Sets the discarded recording that can be restored; null clears it. */
-  readonly noteDiscarded: (recorded: VoiceRecording | null) => void;
+  readonly setDiscardedRecording: (recorded: VoiceRecording | null) => void;
   /** Resolves when all draft attachments are persisted. */
   readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording as a message of its own. */
@@ -138,7 +138,7 @@ export class DraftAttachments {
         this.#attachAll(files, group, isConfirmed),
       keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
       keepRecording: (recorded) => void this.#keepRecording(recorded),
-      noteDiscarded: (recorded) => this.#apply({ kind: 'fields-set', discarded: recorded }),
+      setDiscardedRecording: (recorded) => this.#apply({ kind: 'fields-set', discarded: recorded }),
       untilFilesStored: () => this.#stored.untilStored(),
       sendRecording: (recorded) => this.#sendRecording(recorded),
       sendAlone: (file) => this.#sendAlone(file),

@@ -233,8 +233,8 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /**
-   * Deletes one of the user's messages with its edits, link previews and added options. Once that is final, they are erased
-   * from every member's disk.
+   * Deletes one of the user's messages with its edits, link previews and added options. Each member erases them on storing the
+   * deletion, even before it is final.
    */
   deleteMessage(
     { message: id }: { readonly message: MessageId },

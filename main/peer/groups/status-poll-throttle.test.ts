@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { StatusPollThrottle } from './status-throttle.ts';
+import { StatusPollThrottle } from './status-poll-throttle.ts';
 import { statusAt } from './testing/fake-node.ts';
 
 function statusWith(rttMs: number | null, commit = 1): PeerStatus {
