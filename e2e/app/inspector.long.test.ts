@@ -58,7 +58,7 @@ test(
     // The lab starts with a message, so there is one to trace.
     await story.getByText(wrote('Ada', t.sight.said.lunch)).waitFor();
     await page.getByRole('button', { name: protocol.say('Ada') }).click();
-    await page.keyboard.type('before the crash');
+    await page.getByRole('textbox', { name: protocol.say('Ada') }).fill('before the crash');
     await page.keyboard.press('Enter');
     await expect.poll(() => verdict.innerText()).toContain(protocol.verdict.counts(2, 0));
     await page.getByRole('button', { name: protocol.lab.scenarios['leader-dies'] }).click();

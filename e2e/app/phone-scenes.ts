@@ -7,7 +7,7 @@ export const SMALL_PHONE = { width: 360, height: 740 };
 
 /** Scenes that a browser never shows. */
 const DESKTOP_ONLY =
-  /nearby|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|copied))/;
+  /nearby|address-form|start-form|port-in-use|other-program|dialog-(diagnostics|always-on|shortcuts|update|export|go-on|palette|invite-(elsewhere|enter-site|copied))/;
 
 export class PhoneScenes {
   readonly page: Page;
