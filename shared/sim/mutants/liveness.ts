@@ -16,6 +16,7 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
+    seed: 158,
   },
   {
     name: 'no-preparing-above',

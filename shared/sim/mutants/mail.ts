@@ -111,7 +111,7 @@ export const mailMutants: readonly Mutant[] = [
       },
     ],
     within: 1_000,
-    seed: 321,
+    seed: 731,
     mode: 'mail',
   },
   {

@@ -176,7 +176,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     within: 5_000,
-    seed: 529,
+    seed: 908,
   },
   {
     name: 'own-copy-counted-early',
