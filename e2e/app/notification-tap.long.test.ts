@@ -1,7 +1,11 @@
-/** A tap on a notification, on a phone that has only the mailbox. Electron shows none, so the test does what the browser would. */
+/**
+ * Opening a phone that has only the mailbox: by its icon, and by a tap on a notification. Electron shows none, so the test does
+ * what the browser would.
+ */
 import { expect, test } from 'vitest';
+import { LAST_SCREEN_FILE } from '../../web/peer/last-screen.ts';
 import { groupFragment } from '../../web/peer/push-messages.ts';
-import { groupOnSite, joinOnSite } from './browser-peer.ts';
+import { finalTexts, groupOnSite, joinOnSite, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 
 /** The highlight fades, so the page records its row. */
@@ -48,4 +52,47 @@ test('a tap shows the message in its topic, on a closed page and on an open one'
   );
   await expectShown(ids[29]);
   expect(await app.conversation.getByText('Cancelled').count()).toBe(0);
+});
+
+/** The worker gets no message until `releaseWorker()`. */
+const HOLD_WORKER = `{
+  const { postMessage } = Worker.prototype;
+  const held = [];
+  Worker.prototype.postMessage = function (...args) { held.push([this, args]); };
+  window.releaseWorker = () => {
+    Worker.prototype.postMessage = postMessage;
+    for (const [worker, args] of held) worker.postMessage(...args);
+  };
+}`;
+
+test('the last screen shows and takes text before the worker runs, without a deleted text', async () => {
+  const { ada, url } = await groupOnSite(launcher);
+  await ada.messages.sendMessage('stays');
+  const message = (await ada.messages.sendMessage('regretted')).value;
+  const phone = await joinOnSite(launcher, url);
+  const { composer, conversation, page } = phone.app;
+  const cached = (): Promise<string> =>
+    page.evaluate(async (name) => {
+      const entry = await (await navigator.storage.getDirectory()).getFileHandle(name);
+      // A read fails if the worker writes meanwhile.
+      return (await entry.getFile()).text().catch(() => '');
+    }, LAST_SCREEN_FILE);
+  await expect.poll(cached).toContain('regretted');
+  await ada.messages.deleteMessage({ message });
+  await expect.poll(() => conversation.innerText()).not.toContain('regretted');
+  expect(await cached()).not.toContain('regretted');
+
+  await page.addInitScript(HOLD_WORKER);
+  await expect.poll(cached).toContain('stays');
+  await page.reload();
+  await expect.poll(() => shownTexts(phone)).toContain('stays');
+  await phone.say('written early');
+  await composer.fill('still typing');
+  await phone.app.saveScreenshots('last-screen');
+  const list = await conversation.elementHandle();
+  await page.evaluate('releaseWorker()');
+  await expect.poll(() => finalTexts(ada)).toEqual(['stays', 'written early']);
+  await conversation.locator('[data-seq]').filter({ hasText: 'written early' }).waitFor();
+  expect(await list?.evaluate(({ isConnected }) => isConnected)).toBe(true);
+  expect(await composer.inputValue()).toBe('still typing');
 });

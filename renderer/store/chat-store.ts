@@ -43,8 +43,11 @@ export interface ChatStore {
   readonly close: () => void;
 }
 
-/** Connects a new store to a bridge and requests the first snapshot. */
-export function createChatStore(bridge: LockstepBridge): ChatStore {
+/** Connects a new store to a bridge and requests the first snapshot. `cached` is shown until that arrives. */
+export function createChatStore(
+  bridge: LockstepBridge,
+  cached: { readonly app: Partial<AppView>; readonly snapshot: GroupSnapshot } | null = null,
+): ChatStore {
   setAppLanguage(INITIAL_STATE.app.settings.language, navigator.language);
   const store = createStore<ChatState>(() => INITIAL_STATE);
   const apply = (event: ChatEvent): void => {
@@ -53,6 +56,8 @@ export function createChatStore(bridge: LockstepBridge): ChatStore {
     setAppLanguage(next.app.settings.language, navigator.language, next.app.region);
     store.setState(next, true);
   };
+  if (cached !== null)
+    apply({ ...cached, kind: 'snapshot-loaded', app: { ...INITIAL_STATE.app, ...cached.app } });
   const feed = createFeed(bridge, store, apply);
   const loader = createPageLoader(bridge, store, apply);
   const stopReadReports = reportReadPosition(bridge, store);

@@ -14,6 +14,8 @@ export interface OfferedParcel {
 
 /** What only the page knows of the browser. */
 export interface PageFacts {
+  /** Changes with the code of the worker. */
+  readonly build: string;
   /** The invite link in the page's address. */
   readonly invite: string | null;
   /** The name with which the user has accepted that invite on the site's invitation page. */
@@ -43,12 +45,15 @@ export type WantedFile =
   | { readonly address: string }
   | { readonly group: GroupRef; readonly message: MessageId };
 
-/** Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the peers have closed. */
+/**
+ * Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the first group has opened
+ * or the peers have closed.
+ */
 export type Question =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
   | { readonly kind: 'device-links' }
-  | { readonly kind: 'close' };
+  | { readonly kind: 'first-group' | 'close' };
 
 export type PageMessage =
   | PushTargetMessage

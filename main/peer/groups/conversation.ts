@@ -119,8 +119,11 @@ interface OrderedPending extends FoldedPending {
   readonly messages: readonly PendingMessage[];
 }
 
+/** The numbering of the first conversation that an app opens. */
+export const FIRST_NUMBERING = 1;
+
 /** App-wide counter, so that every numbering of rows has a unique id. */
-let numberings = 0;
+let numberings = FIRST_NUMBERING - 1;
 
 function newNumbering(): number {
   numberings += 1;

@@ -18,11 +18,22 @@ import type { WorkerClient } from './worker-client.ts';
 /** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
 const DOWNLOAD_MS = 60_000;
 
+type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
+
+/** For a renderer that already shows the first group: requests wait until that is open, and the events of its opening are dropped. */
+export function afterFirstGroup(worker: WorkerPort): WorkerPort {
+  const opened = worker.ask({ kind: 'first-group' });
+  return {
+    ask: (question) => opened.then(() => worker.ask(question)),
+    subscribe(listener) {
+      const subscribed = opened.then(() => worker.subscribe(listener));
+      return () => void subscribed.then((unsubscribe) => unsubscribe());
+    },
+  };
+}
+
 /** `onJoined`: an invitation has been used. */
-export function createBridge(
-  worker: Pick<WorkerClient, 'ask' | 'subscribe'>,
-  onJoined: () => void,
-): LockstepBridge {
+export function createBridge(worker: WorkerPort, onJoined: () => void): LockstepBridge {
   const inWorker = Object.fromEntries(
     REQUEST_NAMES.map((name) => [
       name,

@@ -13,9 +13,10 @@ import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
+import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
-import { createBridge } from './bridge.ts';
+import { afterFirstGroup, createBridge } from './bridge.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallOffer } from './install-hint.tsx';
 import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
@@ -47,7 +48,11 @@ function onJoined(): void {
   if (isSecureContext) void navigator.storage.persist();
 }
 
-export function openChat(worker: WorkerClient, notifications: PageNotifications): ReactElement {
+export function openChat(
+  worker: WorkerClient,
+  notifications: PageNotifications,
+  lastScreen: LastScreen | null,
+): ReactElement {
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
   const installUpdate = async (): Promise<void> => {
@@ -55,7 +60,7 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
     await worker.ask({ kind: 'close' });
     updates.take();
   };
-  const bridge = createBridge(worker, onJoined);
+  const bridge = createBridge(lastScreen === null ? worker : afterFirstGroup(worker), onJoined);
   const link = invitationInAddress();
   // Asked before the store asks, so that the address is clean before the back gesture adds to the history.
   if (link !== null)
@@ -68,7 +73,7 @@ export function openChat(worker: WorkerClient, notifications: PageNotifications)
   // Selected before the store loads, so that the last visit's group is neither shown nor marked as read.
   const tapped = tapTargetIn(location.hash);
   if (tapped !== null) void bridge.selectGroup({ group: tapped.group });
-  const chat = createChatStore(bridge);
+  const chat = createChatStore(bridge, lastScreen);
   onNotificationTap(createTapHandler(chat));
   return (
     <ChatProvider chat={chat}>

@@ -4,6 +4,7 @@
  */
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageFacts } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
@@ -22,7 +23,10 @@ import { WorkerClient } from './worker-client.ts';
 const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type Decision = (typeof DECISIONS)[number];
 
-type Arrival = Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel' | 'resumes'>;
+type Arrival = Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
+
+/** This chunk's name has a hash of its content, which includes the hash of the worker. */
+const BUILD = import.meta.url;
 
 export type Launch =
   | { readonly kind: 'unsupported' }
@@ -31,7 +35,13 @@ export type Launch =
       readonly place: 'homeScreen' | 'usualBrowser';
       readonly invite: string | null;
     }
-  | { readonly kind: 'chat'; readonly arrival: Arrival; readonly worker: WorkerClient };
+  | {
+      readonly kind: 'chat';
+      readonly arrival: Arrival;
+      readonly worker: WorkerClient;
+      /** Resolves once the worker takes questions; null if there is nothing to show ahead of it. */
+      readonly lastScreen: Promise<LastScreen | null>;
+    };
 
 function settingOf(name: string): string | null {
   return document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? null;
@@ -47,7 +57,7 @@ function startPeers(client: WorkerClient, arrival: Arrival): void {
     kind: 'start',
     facts: {
       ...arrival,
-      tapped: tapTargetIn(location.hash)?.group ?? null,
+      build: BUILD,
       language: navigator.language,
       records: 'mediaDevices' in navigator && 'MediaRecorder' in window,
       relays: settingOf('relays')?.split(',') ?? [],
@@ -93,18 +103,22 @@ function launchPage(): Launch {
   insertManifest({ keepsAddress: offersIcon });
   if (offersIcon || (isOpen && isWebView))
     return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };
-  const arrival = { invite, acceptedAs: accepted, parcel, resumes: decision === 'resumes' };
+  const tapped = tapTargetIn(location.hash)?.group ?? null;
+  const arrival = { invite, acceptedAs: accepted, parcel, tapped, resumes: decision === 'resumes' };
   // A messenger opens each link in a new tab, and the user expects the chat there.
   const steals = decision === 'takes-over' || accepted !== null || isOwn;
   // The worker loads its code meanwhile. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  void lockTab({ steals, onLost }).then((isHeld) =>
-    isHeld ? startPeers(worker, arrival) : onLost(),
-  );
+  const cached = invite === null && parcel === null ? readLastScreen(BUILD, tapped) : null;
+  const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
+    if (isHeld) startPeers(worker, arrival);
+    else onLost();
+    return isHeld ? cached : null;
+  });
   // In WebKit's back-forward cache, a frozen worker would keep the storage from the next page.
   window.addEventListener('pagehide', ({ persisted }) => persisted && worker.terminate());
-  return { kind: 'chat', arrival, worker };
+  return { kind: 'chat', arrival, worker, lastScreen };
 }
 
 // A page from the back-forward cache has missed whatever other tabs did meanwhile.

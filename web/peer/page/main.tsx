@@ -1,4 +1,4 @@
-/** Entry point of the page: shows what launch.ts has begun, and mounts the renderer once the storage has passed its test. */
+/** Entry point of the page: shows what launch.ts has begun. It mounts the renderer on the last screen, or else once the worker runs. */
 import { createRoot } from 'react-dom/client';
 import { restCaret } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
@@ -33,10 +33,18 @@ function showObstacle(obstacle: Obstacle): void {
   root.render(<ObstacleScreen obstacle={obstacle} onContinue={proceed} />);
 }
 
-function showChat({ arrival, worker }: Extract<Launch, { kind: 'chat' }>): void {
+function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat' }>): void {
   if (arrival.invite !== null) root.render(<PageLoading name={groupNameIn(arrival.invite)} />);
   const notifications = new PageNotifications(worker);
+  let isWaiting = true;
+  void lastScreen.then((screen) => {
+    if (screen === null || !isWaiting) return;
+    isWaiting = false;
+    root.render(openChat(worker, notifications, screen));
+  });
   worker.listen((news) => {
+    const wasWaiting = isWaiting;
+    if (['started', 'stopped', 'retired'].includes(news.kind)) isWaiting = false;
     if (news.kind === 'stopped') showObstacle(news.obstacle);
     else if (news.kind === 'long-history') askAboutHistory(news);
     else if (news.kind === 'retired')
@@ -44,7 +52,7 @@ function showChat({ arrival, worker }: Extract<Launch, { kind: 'chat' }>): void 
     else if (news.kind === 'started') {
       if (arrival.parcel !== null) forgetInvitation();
       forgetLinkOfDevice();
-      root.render(openChat(worker, notifications));
+      if (wasWaiting) root.render(openChat(worker, notifications, null));
     } else notifications.take(news);
   });
 }

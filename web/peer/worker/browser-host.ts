@@ -32,6 +32,7 @@ import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
 import { KeptDirectory } from './kept-directory.ts';
+import { LastScreenWriter, type ScreenFile } from './last-screen-writer.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { keepingMembership } from './membership-store.ts';
@@ -80,12 +81,19 @@ export class BrowserHost {
   readonly #mailbox: RelaySupply;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
+  readonly #lastScreen: LastScreenWriter;
+  /** Resolves when the first screen is decided, and its group is open. */
+  readonly #shown: Promise<void>;
   /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
   #onSnapshot = nothing;
 
-  constructor(facts: PageFacts, storage: MountedStorage, post: (message: WorkerMessage) => void) {
+  constructor(
+    facts: PageFacts,
+    storage: MountedStorage & { readonly screenFile: ScreenFile | null },
+    post: (message: WorkerMessage) => void,
+  ) {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
     this.#store = store;
@@ -113,6 +121,7 @@ export class BrowserHost {
     const { manager, peers, user } = this.#openGroups(storage, room, facts);
     [this.#manager, this.#user] = [manager, user];
     manager.subscribe(this.#push);
+    this.#lastScreen = this.#keepLastScreen(storage.screenFile, facts.build);
     this.#suspender = new PageSuspender({
       peers: user.devices.withReadMarkFlush(peers),
       demands: () =>
@@ -139,7 +148,10 @@ export class BrowserHost {
       update: () => null,
       accountName: () => '',
       statusPolls: new SharedTimer(STATUS_POLL_MS),
-      send: (event) => post({ kind: 'event', event }),
+      send: (event) => {
+        if (event.kind === 'app-changed') this.#lastScreen.invalidate();
+        post({ kind: 'event', event });
+      },
     });
     this.#session = windowSession;
     const applySettings = (): void => {
@@ -150,6 +162,7 @@ export class BrowserHost {
     const system = createSystemHandlers({ applySettings, manager, room, store, windowSession });
     this.#handlers = { groups: manager, user, windowSession, system };
     const shown = this.#showFirst(facts, storage.retention);
+    this.#shown = shown;
     // An empty form must not show while an accepted invite is being used.
     windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);
     void shown
@@ -185,6 +198,7 @@ export class BrowserHost {
         if (message.isVisible) return;
         // A hidden page may be frozen or killed before a delayed write.
         this.#store.flush();
+        this.#lastScreen.write();
         void this.#user.devices.onHidden();
         return;
       case 'push-target':
@@ -203,14 +217,32 @@ export class BrowserHost {
       this.#suspender.noteUse();
     if (question.kind === 'request') {
       const answer = await answerRequest(question, this.#handlers, this.#log);
+      this.#lastScreen.invalidate();
       if (question.name === 'getSnapshot') this.#onSnapshot();
       return answer;
     }
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
     if (question.kind === 'device-links') return this.#user.devices.makeLinks();
+    if (question.kind === 'first-group') return this.#shown.then(() => null);
     await this.#manager.leave();
     this.#store.flush();
     return null;
+  }
+
+  /** Subscribes before the window session, which passes the events on to the page. */
+  #keepLastScreen(file: ScreenFile | null, build: string): LastScreenWriter {
+    const writer = new LastScreenWriter(file, {
+      build,
+      app: () => this.#session.view(),
+      groups: () => this.#store.groups().map(({ ref }) => ref),
+      snapshot: (group) => this.#session.peekSnapshot(group),
+    });
+    this.#manager.subscribe({
+      onGroupEvent: (_, event) => writer.onGroupEvent(event),
+      onGroupsChanged: nothing,
+      onRemoved: () => writer.invalidate(),
+    });
+    return writer;
   }
 
   #openGroups(

@@ -5,6 +5,7 @@ import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
+import { openScreenFile } from './last-screen-writer.ts';
 import { staysRetired, takeOver } from './hand-over.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
@@ -33,6 +34,7 @@ function warmUpSignatures(): void {
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
     const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }), sqlite);
+    const screenFile = storage.retention === 'everything' ? await openScreenFile() : null;
     if (await staysRetired(storage.tree, facts.resumes)) {
       post({ kind: 'retired' });
       return null;
@@ -41,7 +43,7 @@ async function start(facts: PageFacts): Promise<BrowserHost | null> {
       post({ kind: 'stopped', obstacle: { kind: 'bad-parcel' } });
       return null;
     }
-    const host = new BrowserHost(facts, storage, postWhenSaved(storage));
+    const host = new BrowserHost(facts, { ...storage, screenFile }, postWhenSaved(storage));
     post({ kind: 'started', retention: storage.retention });
     if (facts.invite !== null) setTimeout(warmUpSignatures);
     return host;

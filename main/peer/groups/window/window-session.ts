@@ -158,17 +158,25 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const before = manager.get(ref);
     await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
-    const group = manager.get(ref);
-    if (group === null) return null;
-    const view = group.snapshot();
+    const { conversation = null, status = null } = manager.get(ref) ?? {};
+    if (status !== null && conversation?.shown.topic === undefined)
+      this.composer.adoptOrphans(ref, status.topics);
     const notice = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
+    const snapshot = this.peekSnapshot(ref);
+    return snapshot === null ? null : { ...snapshot, notice };
+  }
+
+  /** A snapshot without side effects, and without the warning that waits for the user. */
+  peekSnapshot(ref: GroupRef): GroupSnapshot | null {
+    const { store, manager } = this.#options;
+    const view = manager.get(ref)?.snapshot();
+    if (view === undefined) return null;
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
-    if (view.status !== null && topic === undefined)
-      this.composer.adoptOrphans(ref, view.status.topics);
     const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
-    return { ...view, draft, draftTarget: isOpen ? store.draftTarget(ref, topic) : null, notice };
+    const draftTarget = isOpen ? store.draftTarget(ref, topic) : null;
+    return { ...view, draft, draftTarget, notice: null };
   }
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */

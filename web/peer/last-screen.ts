@@ -1,0 +1,88 @@
+/**
+ * A cache of what the renderer needs for its first frame, in one OPFS file. The page draws it while the worker starts.
+ * It is in OPFS, like the log, because IndexedDB keeps overwritten values on disk.
+ *
+ * One JSON value per line: the header, then a snapshot for each of its groups. An opening parses only the one that it shows.
+ */
+import { bytesOfHex, hexOf } from '../../main/peer/bytes.ts';
+import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract.ts';
+
+export const LAST_SCREEN_FILE = 'last-screen';
+
+/** Groups that would make the file longer are left out; characters. */
+const LENGTH_MAX = 1_000_000;
+
+/** The rest of an `AppView` is about things in progress, and may hold invites. */
+export type LastApp = Pick<AppView, 'capabilities' | 'direct' | 'groups' | 'region' | 'settings'>;
+
+export interface LastScreen {
+  readonly app: LastApp & { readonly selected: GroupRef };
+  readonly snapshot: GroupSnapshot;
+}
+
+interface Header {
+  /** Only the build that has written the file reads it, so its shape is no stored format. */
+  readonly build: string;
+  readonly app: LastApp;
+  /** The group of each following line. An opening without a tapped notification shows the first. */
+  readonly refs: readonly GroupRef[];
+}
+
+/** A null snapshot, of a group that is not open, keeps the group's place in the order. */
+export function encodeLastScreen(
+  build: string,
+  app: LastApp,
+  snapshots: ReadonlyMap<GroupRef, GroupSnapshot | null>,
+): string {
+  const header: Header = { build, app, refs: [...snapshots.keys()] };
+  let text = JSON.stringify(header, replaceBytes);
+  for (const snapshot of snapshots.values()) {
+    const line = JSON.stringify(snapshot, replaceBytes);
+    text += `\n${text.length + line.length > LENGTH_MAX ? 'null' : line}`;
+  }
+  return text;
+}
+
+/** `tapped` names a group by ref or by id. Null if the file is empty, torn or of another build, or lacks the group. */
+export function decodeLastScreen(
+  text: string,
+  build: string,
+  tapped: string | null,
+): LastScreen | null {
+  const [first = '', ...lines] = text.split('\n');
+  try {
+    const { app, refs, build: writer } = JSON.parse(first, reviveBytes) as Header;
+    if (writer !== build) return null;
+    const named = app.groups.find(({ group, ref }) => tapped === ref || tapped === group);
+    const selected = tapped === null ? refs[0] : named?.ref;
+    if (selected === undefined) return null;
+    const line = lines[refs.indexOf(selected)] ?? 'null';
+    const snapshot = JSON.parse(line, reviveBytes) as GroupSnapshot | null;
+    return snapshot === null ? null : { app: { ...app, selected }, snapshot };
+  } catch {
+    return null;
+  }
+}
+
+/** Never rejects: without OPFS or without the file, the page waits for the worker. */
+export async function readLastScreen(
+  build: string,
+  tapped: string | null,
+): Promise<LastScreen | null> {
+  try {
+    const root = await navigator.storage.getDirectory();
+    const file = await (await root.getFileHandle(LAST_SCREEN_FILE)).getFile();
+    return decodeLastScreen(await file.text(), build, tapped);
+  } catch {
+    return null;
+  }
+}
+
+function replaceBytes(_key: string, value: unknown): unknown {
+  return value instanceof Uint8Array ? { $hex: hexOf(value) } : value;
+}
+
+function reviveBytes(_key: string, value: unknown): unknown {
+  const hex = (value as { readonly $hex?: unknown } | null)?.$hex;
+  return typeof hex === 'string' ? bytesOfHex(hex) : value;
+}

@@ -1,0 +1,118 @@
+/**
+ * Keeps the file of last-screen.ts. Any change empties the file before the page hears of that change, and the file is written
+ * again a moment later. So it never has a text that the user has seen deleted, edited or hidden, whenever the browser is killed.
+ */
+import { Alarm } from '../../../main/peer/clock.ts';
+import { FIRST_NUMBERING } from '../../../main/peer/groups/conversation.ts';
+import { disconnectedStatus } from '../../../main/peer/node/runtime/status.ts';
+import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { encodeLastScreen, LAST_SCREEN_FILE } from '../last-screen.ts';
+
+/** The delay from a change to the next write, milliseconds. */
+export const REWRITE_MS = 500;
+/** The most recently opened groups are cached. */
+const GROUPS_MAX = 5;
+/** More than a phone's screen shows. */
+const ROWS_MAX = 30;
+/** A group with more pending messages is left out. They can't be cut, since one may delete or edit a row. */
+const PENDING_MAX = 500;
+
+/** These come every second, and change no message. */
+const PERIODIC: ReadonlySet<GroupEvent['kind']> = new Set([
+  'file-changed',
+  'presence-changed',
+  'status-changed',
+]);
+
+export type ScreenFile = Pick<FileSystemSyncAccessHandle, 'flush' | 'truncate' | 'write'>;
+
+export interface ScreenSource {
+  /** See `PageFacts.build`. */
+  readonly build: string;
+  readonly app: () => AppView;
+  /** Most recently opened first. */
+  readonly groups: () => readonly GroupRef[];
+  readonly snapshot: (group: GroupRef) => GroupSnapshot | null;
+}
+
+/** Empties the file. Null if it can't be written, and is therefore removed. */
+export async function openScreenFile(): Promise<ScreenFile | null> {
+  const root = await navigator.storage.getDirectory();
+  try {
+    const entry = await root.getFileHandle(LAST_SCREEN_FILE, { create: true });
+    const file = await entry.createSyncAccessHandle();
+    empty(file);
+    return file;
+  } catch {
+    await root.removeEntry(LAST_SCREEN_FILE).catch(() => undefined);
+    return null;
+  }
+}
+
+function empty(file: ScreenFile): void {
+  file.truncate(0);
+  file.flush();
+}
+
+export class LastScreenWriter {
+  readonly #file: ScreenFile | null;
+  readonly #source: ScreenSource;
+  readonly #due = new Alarm(() => this.write());
+  #isEmpty = true;
+
+  /** `file` is empty, or null if there is none. */
+  constructor(file: ScreenFile | null, source: ScreenSource) {
+    this.#file = file;
+    this.#source = source;
+  }
+
+  onGroupEvent({ kind }: GroupEvent): void {
+    if (!PERIODIC.has(kind)) this.invalidate();
+  }
+
+  invalidate(): void {
+    if (this.#file === null) return;
+    if (!this.#isEmpty) empty(this.#file);
+    this.#isEmpty = true;
+    this.#due.within(REWRITE_MS);
+  }
+
+  write(): void {
+    if (this.#file === null) return;
+    this.invalidate();
+    this.#due.clear();
+    const { app, build, groups, snapshot } = this.#source;
+    const { capabilities, direct, groups: cards, region, settings } = app();
+    const recent = groups().slice(0, GROUPS_MAX);
+    const text = encodeLastScreen(
+      build,
+      { capabilities, groups: cards, region, settings, ...(direct && { direct }) },
+      new Map(recent.map((ref) => [ref, atOpening(snapshot(ref))])),
+    );
+    this.#isEmpty = false;
+    try {
+      this.#file.write(encodeUtf8(text), { at: 0 });
+    } catch {
+      // The quota is exhausted. A torn file is not shown.
+    }
+  }
+}
+
+/** The snapshot as it will be true at the next opening, when nobody is connected. */
+function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
+  if (snapshot === null) return null;
+  const { conversation, pending, presence, status } = snapshot;
+  if (status === null || pending.length > PENDING_MAX) return null;
+  return {
+    ...snapshot,
+    status: disconnectedStatus(status),
+    // Another numbering would reset the list when the worker's snapshot arrives.
+    conversation: {
+      ...conversation,
+      numbering: FIRST_NUMBERING,
+      rows: conversation.rows.slice(-ROWS_MAX),
+    },
+    presence: { ...presence, writing: [], seenBy: [] },
+  };
+}
