@@ -36,6 +36,8 @@ const subscription = v.object({
   /** Localised “# new messages” and “You are in!”; absent from older pages. */
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
+  /** The localised text of the user's doorbell; absent from older pages, which have none. */
+  waiting: v.optional(text(64)),
   /** What another person has done about a direct chat, in the user's language. Older pages name none. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
 });

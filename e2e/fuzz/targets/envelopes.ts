@@ -108,7 +108,9 @@ export function envelopes(): FuzzTarget {
     'a valid letter is refused',
   );
   const pins = [{ author: 'Ada', text: 'At seven' }];
-  const teaser = encodeTeaser({ teaser: { description: 'We sing', pins }, writtenAt: 1 });
+  const tokens = [{ expiresAt: 2, authorization: 'vapid' }];
+  const doorbell = { endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
+  const teaser = encodeTeaser({ teaser: { description: 'We sing', pins }, doorbell, writtenAt: 1 });
   const layers = [
     mutatedInputs({ valid: [[sealer.seal(content, [ada.box, ben.box])]] }),
     mutatedInputs({
@@ -116,7 +118,7 @@ export function envelopes(): FuzzTarget {
     }),
     mutatedInputs({ valid: letters.map((bytes) => [bytes]) }),
     mutatedInputs({ valid: [[request]] }),
-    mutatedInputs({ valid: [[teaser.subarray(0, 48)]] }),
+    mutatedInputs({ valid: [[teaser.subarray(0, 80)]] }),
   ];
   return {
     draw: (random) => {

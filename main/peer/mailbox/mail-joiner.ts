@@ -18,6 +18,7 @@ import type { MailData, MailStore } from './mail-store.ts';
 import { hasMark } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
+import type { Doorbells } from './ringing.ts';
 import { TeaserReader } from './teaser/teaser-reader.ts';
 
 /** A seed gets this long to answer before the request is posted. */
@@ -26,8 +27,11 @@ const SEEDS_FIRST_MS = 2_000;
 const REPOST_MS = 2 * 86_400_000;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
+/** A member who is on gets this long to answer the request before the inviter's phone rings. */
+const ANSWER_MS = 8_000;
 
 export interface MailJoinerDeps {
+  readonly doorbells: Pick<Doorbells, 'ring'>;
   readonly greetings: Pick<
     Greetings,
     'addQueued' | 'isDue' | 'markPosted' | 'markUnposted' | 'sign'
@@ -44,6 +48,8 @@ export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.post());
+  readonly #ringDue = new Alarm(() => void this.#ring());
+  #ringing: Promise<void> | null = null;
   /** The post that is not built yet. */
   #waiting: Promise<void> | null = null;
   /** The last post has reached too few relays. */
@@ -57,7 +63,10 @@ export class MailJoiner {
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
-    this.teasers = new TeaserReader(deps.relays, deps.invite, deps.onChange);
+    this.teasers = new TeaserReader(deps.relays, deps.invite, () => {
+      this.#ringDue.within(ANSWER_MS);
+      deps.onChange();
+    });
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     // The greetings may have been posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
@@ -67,10 +76,25 @@ export class MailJoiner {
     this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
   }
 
-  /** Posts the request now, unless it is on a relay with all greetings. */
+  /** Posts the request now, unless it is on a relay with all greetings. Rings at once, since the peer may be about to stop. */
   async flush(): Promise<void> {
     const { greetings, state } = this.#deps;
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
+    await this.#ring();
+  }
+
+  /** Rings once for a posted request that has no answer. A failed push is tried again after the next read. */
+  async #ring(): Promise<void> {
+    const { doorbells, state } = this.#deps;
+    const [{ doorbell }, { joining }] = [this.teasers, state.data];
+    const isWaiting = this.#isUnanswered && joining !== null && joining.requestedAt > 0;
+    if (!isWaiting || doorbell === null || (joining.hasRung ?? joining.isRefused) === true) return;
+    await (this.#ringing ??= doorbells.ring(doorbell).then((hasRung) => {
+      this.#ringing = null;
+      if (!hasRung || this.#abort.signal.aborted) return;
+      joining.hasRung = true;
+      state.changed();
+    }));
   }
 
   /** A relay has been connected and read, so the cause of a failed post may be over. */
@@ -100,6 +124,7 @@ export class MailJoiner {
     const { until } = invite.ticket.invite;
     const deadline = until + (joining?.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
     this.#isUnanswered = true;
+    this.#ringDue.within(ANSWER_MS);
     const hasEnded = this.#hasNotice || (until !== 0 && wallNow() > deadline);
     if (joining !== null && isComplete && hasEnded) {
       joining.isRefused = true;
@@ -112,6 +137,7 @@ export class MailJoiner {
     this.#abort.abort();
     this.teasers.close();
     this.#alarm.clear();
+    this.#ringDue.clear();
   }
 
   /** Posts the request now, also if it is on a relay. A post that still waits for the rate limit serves later calls, too. */
@@ -155,6 +181,8 @@ export class MailJoiner {
     this.#hasFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
     this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
+    if (joining.requestedAt === 0) this.#ringDue.clear();
+    this.#ringDue.within(ANSWER_MS);
     joining.requestedAt = wallNow();
     state.changed();
     if (!this.#hasFailed) greetings.markPosted(records.length);

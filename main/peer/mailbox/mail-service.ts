@@ -212,9 +212,10 @@ export class MailService {
         group.turnedAway.note(admission, keys.member.name);
       },
     });
-    this.#teasers = new TeaserPoster({ ...deps, relays, roster, state });
+    const { doorbells } = ringing;
+    this.#teasers = new TeaserPoster({ ...deps, doorbells, relays, roster, state });
     this.#signalling = this.#plugSignalling();
-    const joining = { keys, network, relays, state, onChange };
+    const joining = { doorbells, keys, network, relays, state, onChange };
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));

@@ -129,6 +129,7 @@ const STATE = v.object({
       requestedAt: count,
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
+      hasRung: v.optional(v.literal(true)),
     }),
   ),
   /** The last teaser that a relay has stored, by invite. */

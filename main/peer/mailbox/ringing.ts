@@ -2,6 +2,7 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import type { Doorbell } from '../../../shared/push/doorbell.ts';
 import type { RingDuty } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -14,8 +15,18 @@ export interface PendingClaim {
   readonly onStored: () => void;
 }
 
+export interface Doorbells {
+  /** Changes when the user's doorbell has to be made again. Null unless a phone of the user wants to ring. */
+  readonly source: () => string | null;
+  /** For an invite with this end. */
+  readonly make: (inviteUntil: number) => Doorbell | null;
+  /** Whether the push service has taken it. */
+  readonly ring: (doorbell: Doorbell) => Promise<boolean>;
+}
+
 export interface Ringing {
   readonly canRing: boolean;
+  readonly doorbells: Doorbells;
   /** Whether a letter is needed just to claim or to release texts. */
   readonly duty: () => Promise<RingDuty>;
   /** Makes the ring claim for a letter that is about to be signed. */

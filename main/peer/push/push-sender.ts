@@ -21,8 +21,9 @@ import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
-import type { PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
+import type { Doorbells, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import { createDoorbells } from './doorbells.ts';
 import { RecordTracker, type RecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
 import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-client.ts';
@@ -56,6 +57,7 @@ export interface DirectPush {
 }
 
 export class PushSender implements Ringing {
+  readonly doorbells: Doorbells;
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
   readonly #wakeMailbox: () => void;
@@ -71,6 +73,7 @@ export class PushSender implements Ringing {
   constructor(deps: PushSenderDeps, { roster, state: { data: mail }, wake }: RingingHost) {
     const { identity, lifecycle, log, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
+    this.doorbells = createDoorbells({ ...deps, mail });
     this.#deps = deps;
     this.#mail = mail;
     this.#wakeMailbox = wake;

@@ -35,6 +35,16 @@ export class Push {
     (await this.#publisher).want(subscription);
   }
 
+  /** The user's invites that were revoked. Their holders may still have the doorbell. */
+  revokedInvites(): readonly PeerKey[] {
+    const { group } = this.#deps;
+    const own = group.everyDeviceOf(group.self);
+    return [...(group.roster?.invites.values() ?? [])].flatMap(
+      ({ device, isRevoked, key, maker }) =>
+        isRevoked && device === undefined && own.includes(maker) ? key : [],
+    );
+  }
+
   /** Takes a member's read receipt. */
   onReceipt(who: PeerKey, readTo: Seq): void {
     this.#readMarks.set(who, Math.max(readTo, this.#readMarks.get(who) ?? 0));

@@ -1,7 +1,7 @@
-/** A phone rings although a relay, the forwarder or the sender's leader fails. */
+/** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { expect, test } from 'vitest';
 import { quit } from '../mailbox/scenarios/testing/world.ts';
-import { linkOf, until } from '../node/testing/peers.ts';
+import { linkOf, until, valueOf } from '../node/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
 
@@ -55,4 +55,31 @@ test('the writer rings if its leader can’t', async () => {
   await until(() => expect(subscriptionAt(cleo.data, key)).not.toBe(''));
   await peer.messages.sendMessage('Cancelled');
   await until(() => expect(mia.rings()).toEqual(['Cleo: Cancelled']));
+});
+
+test('a request that nobody answers rings the inviter’s phone once, and her opening admits', async () => {
+  const { addPhone, asPhone, world } = await startClub();
+  const ben = await addPhone('Ben');
+  const inviter = await ben.open();
+  const { key, link: invite } = valueOf(await inviter.membership.makeInvite({ until: 0, uses: 0 }));
+  await quit(inviter);
+
+  const mia = world.person(9, 'Mia');
+  const ask = async () => {
+    const guest = await mia.startAndRead({ ...asPhone, invite });
+    await until(async () => {
+      await guest.mailbox.flush();
+      expect(ben.rings()).toEqual(['Somebody is waiting']);
+    });
+    await guest.leave();
+  };
+  await ask();
+  await ask();
+  const back = await ben.open({}, 3);
+  expect(ben.rings()).toEqual(['Somebody is waiting']);
+
+  // The page replaces its subscription for each of these.
+  expect(back.push.revokedInvites()).toEqual([]);
+  valueOf(await back.membership.revokeInvite({ invite: key }));
+  await until(() => expect(back.push.revokedInvites()).toEqual([key]));
 });

@@ -132,5 +132,9 @@ export class WebPushClient {
 function outcomeOf(status: PushStatus): PushOutcome {
   if (status === 'forbidden') return status;
   if (status === 404 || status === 410) return 'gone';
-  return status !== 'unreachable' && status >= 200 && status < 300 ? 'sent' : 'failed';
+  return isSent(status) ? 'sent' : 'failed';
+}
+
+export function isSent(status: PushStatus): boolean {
+  return typeof status === 'number' && status >= 200 && status < 300;
 }

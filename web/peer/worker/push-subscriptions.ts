@@ -69,6 +69,7 @@ export class PushSubscriptions implements GroupListener {
               notice: t.notifications.some(1),
               several: t.notifications.some(2).replace('2', '#'),
               admitted: t.joining.isIn,
+              waiting: t.notifications.waiting,
               direct: t.direct.pushed,
             };
       const known = this.#peers.get(this.#store.folderOf(ref));
@@ -81,10 +82,11 @@ export class PushSubscriptions implements GroupListener {
     this.#report(this.#store.groups().map(({ ref }) => `joined ${ref}`));
   }
 
-  onGroupEvent(_ref: GroupRef, { kind, payload }: GroupEvent): void {
+  onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
     const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
-    this.#report(gone.map(({ key }) => key));
+    const revoked = this.#peers.get(this.#store.folderOf(ref))?.push.revokedInvites() ?? [];
+    this.#report([...gone.map(({ key }) => key), ...revoked]);
   }
 
   onRemoved(ref: GroupRef): void {

@@ -8,7 +8,9 @@ import { openTeaser, sealTeaser } from './sealed-teaser.ts';
 const ada = createIdentity();
 const newTicket = () => ticketOf(ada, createInvite(ada, { until: 0, uses: 50 }));
 const teaser = { description: 'Tuesdays at 7', pins: [{ author: 'Zoë', text: 'Bring 🎼' }] };
-const dated = { teaser, writtenAt: 1_000 };
+const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
+const doorbell = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
+const dated = { teaser, doorbell, writtenAt: 1_000 };
 
 test('opens with its own invite only', () => {
   const [ticket, other] = [newTicket(), newTicket()];
@@ -30,11 +32,11 @@ test('the largest keeps the description and the latest pins, at the size of the 
     author: `${n}`,
     text: 'x'.repeat(60_000),
   }));
-  const { content } = sealTeaser({ teaser: { description, pins }, writtenAt: 1 }, ticket, ada);
+  const { content } = sealTeaser({ ...dated, teaser: { description, pins } }, ticket, ada);
   expect(content.length).toBe(sealTeaser(dated, ticket, ada).content.length);
   expect(content.length).toBeLessThan(ITEM_BYTES_MAX);
   expect(openTeaser(content, ticket)?.teaser).toEqual({
     description,
-    pins: pins.slice(0, 7).map(({ author }) => ({ author, text: `${'x'.repeat(999)}…` })),
+    pins: pins.slice(0, 11).map(({ author }) => ({ author, text: `${'x'.repeat(999)}…` })),
   });
 });

@@ -13,6 +13,7 @@ import type { DetachedMessages } from '../../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../../node/runtime/core-runner.ts';
 import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
+import type { Doorbells } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
 import { sealTeaser } from './sealed-teaser.ts';
 
@@ -26,6 +27,7 @@ const CHECK_MS = 60_000;
 export interface TeaserPosterDeps extends HighlightDeps {
   readonly core: Pick<CoreRunner, 'replica'>;
   readonly detached: Pick<DetachedMessages, 'all'>;
+  readonly doorbells: Omit<Doorbells, 'ring'>;
   readonly identity: Identity;
   readonly relays: Pick<Relays, 'post'>;
   readonly roster: Pick<MailRoster, 'relays'>;
@@ -48,7 +50,9 @@ export class TeaserPoster {
   /** Reading the pins' texts scans the log, so an edit of one waits for the next check or flush. */
   wake(): void {
     const { description, pins } = this.#deps.status.current();
-    const outline = JSON.stringify([this.#invites.map(({ key }) => key), description, pins]);
+    const invites = this.#invites.map(({ key }) => key);
+    const doorbell = invites.length === 0 ? null : this.#deps.doorbells.source();
+    const outline = JSON.stringify([invites, description, pins, doorbell]);
     if (outline === this.#checked.outline && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { outline, at: monotonicNow() };
     void this.flush();
@@ -78,7 +82,7 @@ export class TeaserPoster {
   }
 
   async #update(): Promise<void> {
-    const { identity, roster, state } = this.#deps;
+    const { doorbells, identity, roster, state } = this.#deps;
     const { teasers } = state.data;
     const invites = this.#invites;
     for (const key of Object.keys(teasers))
@@ -86,11 +90,12 @@ export class TeaserPoster {
     const teaser =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (teaser === null) return;
+    const doorbell = doorbells.source();
     // Keyed, so that the state file confirms no guess of a deleted text.
-    const digest = hexOf(hmac(identity.privateKey, encodeUtf8(JSON.stringify(teaser))));
+    const digest = hexOf(hmac(identity.privateKey, encodeUtf8(JSON.stringify([teaser, doorbell]))));
     const isDue = ({ key }: OwnInvite): boolean => {
       const posted = teasers[key];
-      if (posted === undefined) return !isEmptyTeaser(teaser);
+      if (posted === undefined) return !isEmptyTeaser(teaser) || doorbell !== null;
       return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
     };
     await Promise.all(invites.filter(isDue).map((one) => this.#post(one, teaser, digest)));
@@ -107,9 +112,10 @@ export class TeaserPoster {
   }
 
   async #post(invite: OwnInvite, teaser: Teaser, digest: string): Promise<void> {
-    const { identity, relays, roster, state } = this.#deps;
+    const { doorbells, identity, relays, roster, state } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
     const writtenAt = Math.max(wallNow(), (state.data.teasers[invite.key]?.writtenAt ?? 0) + 1);
+    const dated = { teaser, doorbell: doorbells.make(invite.until), writtenAt };
     const result = await relays.post({
       relays: roster.relays,
       priority: () => 'receipt',
@@ -118,7 +124,7 @@ export class TeaserPoster {
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
           this.#invites.some(({ key }) => key === invite.key)
-            ? sealTeaser({ teaser, writtenAt }, ticketOf(identity, invite), identity)
+            ? sealTeaser(dated, ticketOf(identity, invite), identity)
             : null,
         ),
     });

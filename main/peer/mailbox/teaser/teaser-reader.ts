@@ -1,5 +1,6 @@
 /** The joining peer's subscription to its invite's teaser. Nothing is stored, so each run reads it again. */
 import { type DatedTeaser, isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
+import type { Doorbell } from '../../../../shared/push/doorbell.ts';
 import type { Invitation } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
 import { openTeaser, teaserTagOf } from './sealed-teaser.ts';
@@ -30,6 +31,10 @@ export class TeaserReader {
   get teaser(): Teaser | null {
     const teaser = this.#latest?.teaser;
     return teaser === undefined || isEmptyTeaser(teaser) ? null : teaser;
+  }
+
+  get doorbell(): Doorbell | null {
+    return this.#latest?.doorbell ?? null;
   }
 
   close(): void {

@@ -42,9 +42,9 @@ export async function startClub() {
       expect(ringsAt(service, target)).toEqual(['You are in!']);
     });
     await quit(admitter);
-    const open = async (given: Partial<PeerOptions> = {}) => {
+    const open = async (given: Partial<PeerOptions> = {}, members = phones + 1) => {
       const peer = await person.startAndRead({ ...asPhone, ...given });
-      await until(() => expect(namesAt(peer)).toHaveLength(phones + 1));
+      await until(() => expect(namesAt(peer)).toHaveLength(members));
       return peer;
     };
     return { open, person, target, rings: () => ringsAt(service, target).slice(1) };

@@ -16,6 +16,7 @@ export function subscriptionOf(
     notice: 'New message',
     several: '# new messages',
     admitted: 'You are in!',
+    waiting: 'Somebody is waiting',
     level: 'all',
     muted: [],
     previews: true,

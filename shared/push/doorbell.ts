@@ -1,0 +1,39 @@
+/**
+ * A doorbell: one finished push, with tokens for a limited time. An invite's holder sends it to tell the inviter's phone that
+ * somebody is waiting. It has none of the subscription's keys, so its holder can neither change the text nor ring for longer.
+ */
+import { DAY_MS, HOUR_MS } from '../durations.ts';
+import type { SealedPush } from './transport.ts';
+
+/** A push service takes a token only in the 24 hours before its expiry. This step leaves three hours for a wrong clock. */
+const TOKEN_STEP_MS = 18 * HOUR_MS;
+const CLOCK_ERROR_MS = 3 * HOUR_MS;
+/** A doorbell of an invite without an end works this long. The inviter's app renews it. */
+const LIFETIME_MS = 7 * DAY_MS;
+
+export interface DoorbellToken {
+  /** Milliseconds since 1970. */
+  readonly expiresAt: number;
+  readonly authorization: SealedPush['authorization'];
+}
+
+export interface Doorbell extends Omit<SealedPush, 'authorization'> {
+  /** By expiry. */
+  readonly tokens: readonly DoorbellToken[];
+}
+
+/** The expiries of the tokens that serve from `now` to the end of an invite, which is 0 if it has none. */
+export function tokenExpiries(now: number, inviteUntil: number): readonly number[] {
+  const end = Math.min(now + LIFETIME_MS, inviteUntil || Infinity);
+  const first = Math.floor(now / HOUR_MS) * HOUR_MS;
+  return Array.from(
+    { length: Math.floor((end - first) / TOKEN_STEP_MS) + 1 },
+    (_, step) => first + (step + 1) * TOKEN_STEP_MS + CLOCK_ERROR_MS,
+  );
+}
+
+/** Null once the tokens have run out. */
+export function doorbellPush({ tokens, ...push }: Doorbell, now: number): SealedPush | null {
+  const token = tokens.find(({ expiresAt }) => expiresAt > now + CLOCK_ERROR_MS);
+  return token === undefined ? null : { ...push, authorization: token.authorization };
+}
