@@ -299,10 +299,11 @@ export class AppDriver {
     return list.getByRole('button', { name: new RegExp(`^${name}`) });
   }
 
-  /** Waits until the conversation is visible; on timeout, the error includes the window's content. */
+  /** Waits until the conversation is visible, and not only from a page's cache; on timeout, the error includes the window's content. */
   async untilOpen(): Promise<void> {
     try {
       await this.conversation.waitFor();
+      await this.page.evaluate('lockstep.getApp({}).then(() => null)');
     } catch (error) {
       throw new Error(`The window shows: ${await this.page.innerText('body')}`, { cause: error });
     }

@@ -86,6 +86,14 @@ test('the last screen shows and takes text before the worker runs, without a del
   await expect.poll(cached).toContain('stays');
   await page.reload();
   await expect.poll(() => shownTexts(phone)).toContain('stays');
+  await phone.say('the page ends before this is accepted');
+  await page.reload();
+  await page.evaluate('releaseWorker()');
+  await expect.poll(() => composer.inputValue()).toBe('the page ends before this is accepted');
+
+  await composer.fill('');
+  await expect.poll(cached).toMatch(/"draft":""/);
+  await page.reload();
   await phone.say('written early');
   await composer.fill('still typing');
   await phone.app.saveScreenshots('last-screen');

@@ -137,6 +137,8 @@ export interface ChatState {
    * than the renderer's.
    */
   readonly settingsUnsaved: number;
+  /** The group's state is that of the last visit, until the first snapshot arrives. */
+  readonly isCached: boolean;
   readonly phase: GroupPhase | LocalPhase;
   readonly status: PeerStatus | null;
   readonly conversation: Conversation;

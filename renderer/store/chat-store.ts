@@ -56,8 +56,10 @@ export function createChatStore(
     setAppLanguage(next.app.settings.language, navigator.language, next.app.region);
     store.setState(next, true);
   };
-  if (cached !== null)
+  if (cached !== null) {
     apply({ ...cached, kind: 'snapshot-loaded', app: { ...INITIAL_STATE.app, ...cached.app } });
+    apply({ kind: 'fields-set', isCached: true });
+  }
   const feed = createFeed(bridge, store, apply);
   const loader = createPageLoader(bridge, store, apply);
   const stopReadReports = reportReadPosition(bridge, store);
@@ -509,7 +511,8 @@ function createPageLoader(
 function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
-    if (app.selected === null || phase.kind !== 'open') return;
+    // A mark also covers the pending messages, of which a cached screen may lack some.
+    if (app.selected === null || phase.kind !== 'open' || state.isCached) return;
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
     // Missed messages count as read once their end is visible.
@@ -520,7 +523,7 @@ function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>):
     const isOld =
       before.attention.seen === attention.seen &&
       before.conversation.pending.length >= conversation.pending.length;
-    if (wasLooking && isOld) return;
+    if (wasLooking && isOld && !before.isCached) return;
     ignoreFailure(
       bridge.markRead({
         group: app.selected,

@@ -85,6 +85,7 @@ type PlainField =
   | 'draftAddition'
   | 'listSearch'
   | 'highlightedQuery'
+  | 'isCached'
   | 'notice'
   | 'draftAttachments'
   | 'searching'
@@ -113,6 +114,7 @@ const NONE_REFERENCED: ReadonlyMap<MessageId, Row | null> = new Map();
 const NO_FILES: ReadonlyMap<string, FileState> = new Map();
 
 const NO_GROUP = {
+  isCached: false,
   status: null,
   conversation: EMPTY_CONVERSATION,
   presence: NO_PRESENCE,

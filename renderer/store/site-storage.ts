@@ -7,7 +7,8 @@
 const JOINED = 'lockstep joined ';
 const ACCEPTED = 'lockstep accepted';
 
-function ifStored<T>(use: () => T): T | null {
+/** Null where the storage is blocked or full. */
+export function ifStored<T>(use: () => T): T | null {
   try {
     return use();
   } catch {

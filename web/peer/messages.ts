@@ -46,14 +46,16 @@ export type WantedFile =
   | { readonly group: GroupRef; readonly message: MessageId };
 
 /**
- * Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the first group has opened
+ * Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the group has opened
  * or the peers have closed.
  */
 export type Question =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
   | { readonly kind: 'device-links' }
-  | { readonly kind: 'first-group' | 'close' };
+  /** The page shows this group's last screen. */
+  | { readonly kind: 'open'; readonly group: GroupRef }
+  | { readonly kind: 'close' };
 
 export type PageMessage =
   | PushTargetMessage

@@ -83,14 +83,13 @@ export class MailJoiner {
     await this.#ring();
   }
 
-  /** Rings once for a posted request that has no answer. A failed push is tried again after the next read. */
+  /** Rings once for a posted request that has no answer. A failed push is tried again in the next run. */
   async #ring(): Promise<void> {
     const { doorbells, state } = this.#deps;
     const [{ doorbell }, { joining }] = [this.teasers, state.data];
     const isWaiting = this.#isUnanswered && joining !== null && joining.requestedAt > 0;
     if (!isWaiting || doorbell === null || (joining.hasRung ?? joining.isRefused) === true) return;
     await (this.#ringing ??= doorbells.ring(doorbell).then((hasRung) => {
-      this.#ringing = null;
       if (!hasRung || this.#abort.signal.aborted) return;
       joining.hasRung = true;
       state.changed();

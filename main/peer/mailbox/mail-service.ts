@@ -295,6 +295,11 @@ export class MailService {
     void this.#joiner?.post();
   }
 
+  /** Does now what a joining peer would do within seconds. */
+  flushJoinRequest(): void {
+    void this.#joiner?.flush();
+  }
+
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */
   async flush(): Promise<void> {
     await this.#flushLetters();

@@ -175,7 +175,7 @@ export class Mailbox {
   /** A hidden page may be stopped at any moment, so its texts are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
     if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
-    if (isHidden) this.postGreetings();
+    if (isHidden) this.#service?.flushJoinRequest();
     this.#service?.wake();
   }
 

@@ -67,8 +67,8 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
   const mia = world.person(9, 'Mia');
   const ask = async () => {
     const guest = await mia.startAndRead({ ...asPhone, invite });
-    await until(async () => {
-      await guest.mailbox.flush();
+    await until(() => {
+      guest.mailbox.setHidden(true);
       expect(ben.rings()).toEqual(['Somebody is waiting']);
     });
     await guest.leave();

@@ -12,25 +12,11 @@ import {
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
 import type { WantedFile } from '../messages.ts';
+import type { WorkerPort } from './held-requests.ts';
 import { noteOutcome } from './invitation.ts';
-import type { WorkerClient } from './worker-client.ts';
 
 /** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
 const DOWNLOAD_MS = 60_000;
-
-type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
-
-/** For a renderer that already shows the first group: requests wait until that is open, and the events of its opening are dropped. */
-export function afterFirstGroup(worker: WorkerPort): WorkerPort {
-  const opened = worker.ask({ kind: 'first-group' });
-  return {
-    ask: (question) => opened.then(() => worker.ask(question)),
-    subscribe(listener) {
-      const subscribed = opened.then(() => worker.subscribe(listener));
-      return () => void subscribed.then((unsubscribe) => unsubscribe());
-    },
-  };
-}
 
 /** `onJoined`: an invitation has been used. */
 export function createBridge(worker: WorkerPort, onJoined: () => void): LockstepBridge {

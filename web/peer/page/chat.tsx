@@ -16,7 +16,8 @@ import { pageTexts } from '../i18n/texts.ts';
 import type { LastScreen } from '../last-screen.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
-import { afterFirstGroup, createBridge } from './bridge.ts';
+import { createBridge } from './bridge.ts';
+import { holdUntilOpen, restoreHeldTexts } from './held-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallOffer } from './install-hint.tsx';
 import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
@@ -53,14 +54,16 @@ export function openChat(
   notifications: PageNotifications,
   lastScreen: LastScreen | null,
 ): ReactElement {
+  const port = lastScreen === null ? worker : holdUntilOpen(worker, lastScreen.app.selected);
+  if (lastScreen === null) void restoreHeldTexts(worker);
   const updates = new PageUpdates();
   void updates.watch(() => usePage.setState({ isUpdateReady: true }));
   const installUpdate = async (): Promise<void> => {
     await saveDrafts();
-    await worker.ask({ kind: 'close' });
+    await port.ask({ kind: 'close' });
     updates.take();
   };
-  const bridge = createBridge(lastScreen === null ? worker : afterFirstGroup(worker), onJoined);
+  const bridge = createBridge(port, onJoined);
   const link = invitationInAddress();
   // Asked before the store asks, so that the address is clean before the back gesture adds to the history.
   if (link !== null)

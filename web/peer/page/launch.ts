@@ -7,6 +7,7 @@ import { linksDevice } from '../../../shared/invites/pairing-link.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageFacts } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
+import { hasHeldTexts } from './held-requests.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
   acceptedAs,
@@ -110,7 +111,8 @@ function launchPage(): Launch {
   // The worker loads its code meanwhile. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const cached = invite === null && parcel === null ? readLastScreen(BUILD, tapped) : null;
+  const isPlain = invite === null && parcel === null && !hasHeldTexts();
+  const cached = isPlain ? readLastScreen(BUILD, tapped) : null;
   const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
     if (isHeld) startPeers(worker, arrival);
     else onLost();

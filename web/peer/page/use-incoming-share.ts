@@ -6,7 +6,9 @@ import { takeShare } from '../share-target.ts';
 /** A share always loads the page anew. */
 export function useIncomingShare(): void {
   const { openDialog } = useActions();
-  const isLoaded = useChat(({ phase }) => phase.kind !== 'loading' && phase.kind !== 'opening');
+  const isLoaded = useChat(
+    ({ isCached, phase }) => !isCached && phase.kind !== 'loading' && phase.kind !== 'opening',
+  );
   useEffect(() => {
     if (!isLoaded) return;
     void takeShare().then((share) => share !== null && openDialog({ kind: 'share', ...share }));

@@ -25,14 +25,15 @@ import { assertNever } from '../../../shared/assert.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { setAppLanguage, speakOfDevices, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
-import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
 import { KeptDirectory } from './kept-directory.ts';
-import { LastScreenWriter, type ScreenFile } from './last-screen-writer.ts';
+import { LastScreenWriter } from './last-screen-writer.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
 import { keepingMembership } from './membership-store.ts';
@@ -91,7 +92,7 @@ export class BrowserHost {
 
   constructor(
     facts: PageFacts,
-    storage: MountedStorage & { readonly screenFile: ScreenFile | null },
+    storage: MountedStorage & { readonly screenFile: CacheFile | null },
     post: (message: WorkerMessage) => void,
   ) {
     this.#post = post;
@@ -223,14 +224,23 @@ export class BrowserHost {
     }
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
     if (question.kind === 'device-links') return this.#user.devices.makeLinks();
-    if (question.kind === 'first-group') return this.#shown.then(() => null);
+    if (question.kind === 'open') return this.#openShown(question.group);
     await this.#manager.leave();
     this.#store.flush();
     return null;
   }
 
+  /** The last screen is saved sooner than the selection, so it may show another group than the one that has opened first. */
+  async #openShown(ref: GroupRef): Promise<null> {
+    await this.#shown;
+    const opener = this.#manager.get(ref)?.opener;
+    if (this.#session.selected !== ref) this.#session.select(ref);
+    await (opener?.isIdle === true ? opener.reopen() : opener?.attempt?.opened);
+    return null;
+  }
+
   /** Subscribes before the window session, which passes the events on to the page. */
-  #keepLastScreen(file: ScreenFile | null, build: string): LastScreenWriter {
+  #keepLastScreen(file: CacheFile | null, build: string): LastScreenWriter {
     const writer = new LastScreenWriter(file, {
       build,
       app: () => this.#session.view(),

@@ -21,14 +21,10 @@ const showing = (...rows) => snapshot({ conversation: conversationOf(rows) });
 
 /** `snapshots` by ref, the most recently opened first. */
 function cacheOf(snapshots) {
-  const disk = { text: '', flushed: '' };
+  const disk = { text: '' };
   const file = {
-    truncate: () => void (disk.text = ''),
-    flush: () => void (disk.flushed = disk.text),
-    write(bytes) {
-      disk.flushed = disk.text = new TextDecoder().decode(bytes);
-      return bytes.length;
-    },
+    clear: () => void (disk.text = ''),
+    write: (bytes) => void (disk.text += new TextDecoder().decode(bytes)),
   };
   const refs = Object.keys(snapshots);
   const groups = refs.map((ref) => groupCard({ ref, group: `id of ${ref}` }));
@@ -40,17 +36,17 @@ function cacheOf(snapshots) {
   });
   writer.write();
   const read = (tapped = null) => decodeLastScreen(disk.text, 'this build', tapped);
-  return { disk, file, read, writer };
+  return { disk, read, writer };
 }
 
 test('a deletion empties the file on disk at once, and the next write lacks the text', () => {
   const snapshots = { club: showing(textRow(1, { text: 'regretted' })) };
   const { disk, read, writer } = cacheOf(snapshots);
-  expect(disk.flushed).toContain('regretted');
+  expect(disk.text).toContain('regretted');
   const erased = textRow(1, { kind: 'erased', text: undefined });
   snapshots.club = showing(erased);
   writer.onGroupEvent({ kind: 'rows-changed', payload: changeTo(erased) });
-  expect([disk.flushed, read()]).toEqual(['', null]);
+  expect([disk.text, read()]).toEqual(['', null]);
   vi.advanceTimersByTime(REWRITE_MS);
   expect(read()?.snapshot.conversation.rows).toEqual([erased]);
 });
@@ -68,12 +64,13 @@ test('a tap chooses its group by ref or id, and never gets another one', () => {
 });
 
 test('nobody is online or writing in the cached screen, and it has no invite', () => {
+  const members = status().members.map((member) => ({ ...member, heard: true }));
   const presence = { writing: ['ben'], readTo: {}, lastSeen: {}, seenBy: [] };
-  const { disk, read } = cacheOf({ club: snapshot({ presence }) });
+  const { disk, read } = cacheOf({ club: snapshot({ presence, status: status({ members }) }) });
   const cached = read()!.snapshot;
   expect(cached.status?.peers.map(({ connected }) => connected)).toEqual([false, false]);
   expect([cached.status?.leader, cached.presence.writing]).toEqual([null, []]);
-  expect(disk.text).not.toContain('secret');
+  expect(disk.text).not.toMatch(/secret|heard/);
 });
 
 test('texts and pictures come back as they were', () => {
@@ -98,11 +95,11 @@ test('a torn file, or one of another build, is not shown', () => {
     expect(decodeLastScreen(disk.text.slice(0, length), 'this build', null)).toBeNull();
 });
 
-test('a full quota costs only the cache', () => {
-  const { file, read, writer } = cacheOf({ club: showing() });
-  file.write = () => {
-    throw new DOMException('No space', 'QuotaExceededError');
-  };
-  writer.write();
-  expect(read()).toBeNull();
+test('a group is left out while it is closing, or while a deleted text is still pending', () => {
+  const regretted = waitingMessage('regretted');
+  const deletion = waitingMessage('', { payload: { kind: 'deletion', message: regretted.id } });
+  const closing = snapshot({ conversation: conversationOf([], { numbering: 0 }) });
+  const { disk, read } = cacheOf({ closing, club: snapshot({ pending: [regretted, deletion] }) });
+  expect([read('closing'), read('club')]).toEqual([null, null]);
+  expect(disk.text).not.toContain('regretted');
 });

@@ -6,8 +6,10 @@ import { Alarm } from '../../../main/peer/clock.ts';
 import { FIRST_NUMBERING } from '../../../main/peer/groups/conversation.ts';
 import { disconnectedStatus } from '../../../main/peer/node/runtime/status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { encodeLastScreen, LAST_SCREEN_FILE } from '../last-screen.ts';
+import { encodeLastScreen } from '../last-screen.ts';
+import type { CacheFile } from '../platform/storage/cache-file.ts';
 
 /** The delay from a change to the next write, milliseconds. */
 export const REWRITE_MS = 500;
@@ -25,8 +27,6 @@ const PERIODIC: ReadonlySet<GroupEvent['kind']> = new Set([
   'status-changed',
 ]);
 
-export type ScreenFile = Pick<FileSystemSyncAccessHandle, 'flush' | 'truncate' | 'write'>;
-
 export interface ScreenSource {
   /** See `PageFacts.build`. */
   readonly build: string;
@@ -36,33 +36,14 @@ export interface ScreenSource {
   readonly snapshot: (group: GroupRef) => GroupSnapshot | null;
 }
 
-/** Empties the file. Null if it can't be written, and is therefore removed. */
-export async function openScreenFile(): Promise<ScreenFile | null> {
-  const root = await navigator.storage.getDirectory();
-  try {
-    const entry = await root.getFileHandle(LAST_SCREEN_FILE, { create: true });
-    const file = await entry.createSyncAccessHandle();
-    empty(file);
-    return file;
-  } catch {
-    await root.removeEntry(LAST_SCREEN_FILE).catch(() => undefined);
-    return null;
-  }
-}
-
-function empty(file: ScreenFile): void {
-  file.truncate(0);
-  file.flush();
-}
-
 export class LastScreenWriter {
-  readonly #file: ScreenFile | null;
+  readonly #file: CacheFile | null;
   readonly #source: ScreenSource;
   readonly #due = new Alarm(() => this.write());
   #isEmpty = true;
 
   /** `file` is empty, or null if there is none. */
-  constructor(file: ScreenFile | null, source: ScreenSource) {
+  constructor(file: CacheFile | null, source: ScreenSource) {
     this.#file = file;
     this.#source = source;
   }
@@ -73,7 +54,7 @@ export class LastScreenWriter {
 
   invalidate(): void {
     if (this.#file === null) return;
-    if (!this.#isEmpty) empty(this.#file);
+    if (!this.#isEmpty) this.#file.clear();
     this.#isEmpty = true;
     this.#due.within(REWRITE_MS);
   }
@@ -91,22 +72,21 @@ export class LastScreenWriter {
       new Map(recent.map((ref) => [ref, atOpening(snapshot(ref))])),
     );
     this.#isEmpty = false;
-    try {
-      this.#file.write(encodeUtf8(text), { at: 0 });
-    } catch {
-      // The quota is exhausted. A torn file is not shown.
-    }
+    this.#file.write(encodeUtf8(text));
   }
 }
 
-/** The snapshot as it will be true at the next opening, when nobody is connected. */
+/** The snapshot as it will be true at the next opening. Null unless the group is open. */
 function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
   if (snapshot === null) return null;
   const { conversation, pending, presence, status } = snapshot;
-  if (status === null || pending.length > PENDING_MAX) return null;
+  const isOpen = status !== null && conversation.numbering >= FIRST_NUMBERING;
+  // Beside its deletion, a pending message still has its text.
+  const hasDeletion = pending.some(({ payload }) => payload.kind === 'deletion');
+  if (!isOpen || hasDeletion || pending.length > PENDING_MAX) return null;
   return {
     ...snapshot,
-    status: disconnectedStatus(status),
+    status: beforeConnecting(status),
     // Another numbering would reset the list when the worker's snapshot arrives.
     conversation: {
       ...conversation,
@@ -114,5 +94,17 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
       rows: conversation.rows.slice(-ROWS_MAX),
     },
     presence: { ...presence, writing: [], seenBy: [] },
+  };
+}
+
+function beforeConnecting({ mailbox, ...status }: PeerStatus): PeerStatus {
+  const members = status.members.map(({ heard: _, ...member }) => member);
+  const relays = mailbox?.relays.map(({ url }) => ({ url, state: 'connecting' as const })) ?? [];
+  return {
+    ...disconnectedStatus(status),
+    members,
+    progress: null,
+    synchronising: false,
+    ...(mailbox && { mailbox: { ...mailbox, relays } }),
   };
 }

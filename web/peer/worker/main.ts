@@ -1,11 +1,12 @@
 /** Starts the worker, which is to the page what the main process is to the app's window. */
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
+import { LAST_SCREEN_FILE } from '../last-screen.ts';
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
+import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
-import { openScreenFile } from './last-screen-writer.ts';
 import { staysRetired, takeOver } from './hand-over.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
@@ -34,7 +35,8 @@ function warmUpSignatures(): void {
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
   try {
     const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }), sqlite);
-    const screenFile = storage.retention === 'everything' ? await openScreenFile() : null;
+    const screenFile =
+      storage.retention === 'everything' ? await openCacheFile(LAST_SCREEN_FILE) : null;
     if (await staysRetired(storage.tree, facts.resumes)) {
       post({ kind: 'retired' });
       return null;

@@ -2,6 +2,7 @@
 import loadSqlite, { type SAHPoolUtil, type Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import type { SqlDatabase } from '../../../../main/peer/platform/sql.ts';
 import { fileError } from './file-tree.ts';
+import { onceReleased } from './released.ts';
 import { SqliteConnection } from './sqlite-connection.ts';
 
 /** The log and the view, each with its WAL. */
@@ -9,10 +10,6 @@ const FILES_PER_GROUP = 4;
 /** Spare files in the pool, for rollback journals and for a view that is being replaced. */
 const SPARE_FILES = 4;
 const SUFFIXES = ['', '-wal', '-journal'];
-
-/** The worker of a reloaded page may hold the pool's files a little longer than its page held the lock. */
-const POOL_TRIES = 25;
-const POOL_PAUSE_MS = 200;
 
 export function startSqlite(): Promise<Sqlite3Static> {
   // The other file systems of sqlite-wasm would start workers of their own.
@@ -22,18 +19,16 @@ export function startSqlite(): Promise<Sqlite3Static> {
 }
 
 /** Rejects if the browser has no OPFS for this page, or another worker keeps its files. */
-export async function openPool(sqlite: Sqlite3Static): Promise<SAHPoolUtil> {
-  for (let tries = 1; ; tries++) {
+export function openPool(sqlite: Sqlite3Static): Promise<SAHPoolUtil> {
+  return onceReleased((attempt) => {
     // Without `preserveOnInitFailure` a failed start deletes all files. A name cannot be registered twice.
-    const options = { name: `pool-${tries}`, directory: 'databases', preserveOnInitFailure: true };
-    try {
-      return await sqlite.installOpfsSAHPoolVfs(options);
-    } catch (error) {
-      const isHeld = /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
-      if (!isHeld || tries === POOL_TRIES) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, POOL_PAUSE_MS));
-  }
+    const options = {
+      name: `pool-${attempt}`,
+      directory: 'databases',
+      preserveOnInitFailure: true,
+    };
+    return sqlite.installOpfsSAHPoolVfs(options);
+  });
 }
 
 export class Databases {

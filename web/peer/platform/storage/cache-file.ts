@@ -1,0 +1,38 @@
+/** An OPFS file that may be lost at any time, but never keeps what was cleared. At the first error it is removed for this run. */
+import { onceReleased } from './released.ts';
+
+export interface CacheFile {
+  /** Durable when it returns. */
+  readonly clear: () => void;
+  /** The file must be clear. */
+  readonly write: (bytes: Uint8Array) => void;
+}
+
+/** Clears the file. Null if it can't be written; rejects only if it can't be removed either. */
+export async function openCacheFile(name: string): Promise<CacheFile | null> {
+  const root = await navigator.storage.getDirectory();
+  const remove = (): Promise<null> =>
+    root.removeEntry(name).then(
+      () => null,
+      (error: Error) => (error.name === 'NotFoundError' ? null : Promise.reject(error)),
+    );
+  let handle = await onceReleased(async () =>
+    (await root.getFileHandle(name, { create: true })).createSyncAccessHandle(),
+  ).catch(remove);
+  const attempt = (work: (open: FileSystemSyncAccessHandle) => void): void => {
+    try {
+      if (handle !== null) work(handle);
+    } catch {
+      handle?.close();
+      handle = null;
+      remove().catch(() => undefined);
+    }
+  };
+  const clear = (): void =>
+    attempt((open) => {
+      open.truncate(0);
+      open.flush();
+    });
+  clear();
+  return handle && { clear, write: (bytes) => attempt((open) => open.write(bytes, { at: 0 })) };
+}
