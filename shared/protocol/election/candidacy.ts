@@ -37,25 +37,25 @@ export interface Candidacy {
 
 // ---- scheduling a campaign ---------------------------------------------------------------------
 
-export function isCampaignDue({ candidacy: standing, now }: ReplicaState): boolean {
-  return standing.campaignAt !== null && now >= standing.campaignAt;
+export function isCampaignDue({ candidacy, now }: ReplicaState): boolean {
+  return candidacy.campaignAt !== null && now >= candidacy.campaignAt;
 }
 
 /** Schedules a campaign, delayed by the number of higher peers, so that the highest goes first. */
 export function scheduleCampaign(s: ReplicaState, above: number): void {
-  const standing = s.candidacy as Candidacy;
-  if (standing.campaignAt !== null && above >= standing.above) return;
+  const candidacy = s.candidacy as Candidacy;
+  if (candidacy.campaignAt !== null && above >= candidacy.above) return;
   const { rankWaitMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
   const turn = s.now + above * rankWaitMs + jitter;
-  standing.campaignAt = Math.min(standing.campaignAt ?? turn, turn);
-  standing.above = above;
+  candidacy.campaignAt = Math.min(candidacy.campaignAt ?? turn, turn);
+  candidacy.above = above;
 }
 
 /** Schedules this peer after all electable peers, unless it is scheduled already. */
 export function scheduleCampaignLast(s: ReplicaState): void {
-  const standing = s.candidacy as Candidacy;
-  standing.campaignAt ??= Math.max(s.now, standing.waitUntil) + s.config.prepareMs;
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.campaignAt ??= Math.max(s.now, candidacy.waitUntil) + s.config.prepareMs;
 }
 
 export function campaignNow(s: ReplicaState): void {
@@ -68,10 +68,10 @@ export function cancelCampaign(s: ReplicaState): void {
 
 /** Starts a pre-vote round and returns its number. */
 export function beginRound(s: ReplicaState): number {
-  const standing = s.candidacy as Candidacy;
-  standing.campaignAt = null;
-  standing.round += 1;
-  return standing.round;
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.campaignAt = null;
+  candidacy.round += 1;
+  return candidacy.round;
 }
 
 // ---- waiting for others ------------------------------------------------------------------------
@@ -108,10 +108,10 @@ function jittered(s: ReplicaState, ms: number): number {
 
 /** After promising an epoch to `id`, waits a bounded time for its COORDINATOR. */
 export function waitForWinner(s: ReplicaState, id: PeerId): void {
-  const standing = s.candidacy as Candidacy;
-  standing.campaignAt = null;
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.campaignAt = null;
   // A PREPARE can arrive from a peer that is not connected, whose failure this peer would not detect.
-  standing.winner = isConnected(s, id) ? { id, progress: 0, until: 0 } : null;
+  candidacy.winner = isConnected(s, id) ? { id, progress: 0, until: 0 } : null;
   wait(s, jittered(s, s.config.prepareMs));
 }
 
@@ -121,14 +121,14 @@ export function extendWaitForWinner(
   from: PeerId,
   { synchronising }: Heartbeat,
 ): void {
-  const standing = s.candidacy as Candidacy;
-  const { winner } = standing;
+  const candidacy = s.candidacy as Candidacy;
+  const { winner } = candidacy;
   if (winner === null || winner.id !== from || synchronising === null) return;
   if (winner.until !== 0 && synchronising <= winner.progress) return;
   if (winner.until === 0) noteStatusChange(s);
   const until = s.now + s.config.syncMs;
-  standing.winner = { id: from, progress: synchronising, until };
-  standing.waitUntil = Math.max(standing.waitUntil, until);
+  candidacy.winner = { id: from, progress: synchronising, until };
+  candidacy.waitUntil = Math.max(candidacy.waitUntil, until);
 }
 
 /** Stops waiting for a winner that is no longer connected. */
@@ -148,9 +148,9 @@ export function forgetWinner(s: ReplicaState): void {
 
 /** Exponential backoff with jitter after a failed attempt. */
 export function backOff(s: ReplicaState): void {
-  const standing = s.candidacy as Candidacy;
-  standing.failures = Math.min(standing.failures + 1, FAILURES_MAX);
-  wait(s, jittered(s, s.config.retryMs * 2 ** (standing.failures - 1)));
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.failures = Math.min(candidacy.failures + 1, FAILURES_MAX);
+  wait(s, jittered(s, s.config.retryMs * 2 ** (candidacy.failures - 1)));
 }
 
 /** Records a failed attempt: backs off, and for a while does not ANSWER other candidates. */
@@ -161,9 +161,9 @@ export function noteFailure(s: ReplicaState): void {
 
 /** Resets the backoff once this peer is, or follows, an established leader. */
 export function resetElectionBackoff(s: ReplicaState): void {
-  const standing = s.candidacy as Candidacy;
-  standing.winner = null;
-  standing.failures = 0;
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.winner = null;
+  candidacy.failures = 0;
 }
 
 /** The timeout for replies. It doubles with each failure, because the round trip may simply be that slow. */
@@ -173,9 +173,9 @@ export function replyTimeoutMs(s: ReplicaState, ms: number): number {
 
 /** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
 export function noteEpochRaise(s: ReplicaState): void {
-  const standing = s.candidacy as Candidacy;
-  standing.raises = raisesLately(s) + 1;
-  standing.raisedAt = s.now;
+  const candidacy = s.candidacy as Candidacy;
+  candidacy.raises = raisesLately(s) + 1;
+  candidacy.raisedAt = s.now;
 }
 
 /** How long a leader tolerates rejections before it raises its epoch. */
@@ -183,8 +183,8 @@ export function epochRaiseDelayMs(s: ReplicaState): number {
   return exponentialBackoffMs(s.config.reprepareMs, raisesLately(s));
 }
 
-function raisesLately({ candidacy: standing, now, config }: ReplicaState): number {
-  const { raises, raisedAt } = standing;
+function raisesLately({ candidacy, now, config }: ReplicaState): number {
+  const { raises, raisedAt } = candidacy;
   // The time that a rejected leader spends waiting for its next raise does not count towards the reset.
   const quietSince = raisedAt + exponentialBackoffMs(config.reprepareMs, raises);
   return now - quietSince > config.yieldResetMs ? 0 : raises;
@@ -205,22 +205,19 @@ export function noteLostLead(s: ReplicaState): void {
  */
 export function yieldForLonger(s: ReplicaState): void {
   const { config } = s;
-  const standing = s.candidacy as Candidacy;
-  if (s.now - standing.yieldedAt > config.yieldResetMs) standing.yieldMs = 0;
-  standing.yieldMs =
-    standing.yieldMs === 0 ? config.yieldMs : Math.min(standing.yieldMs * 2, config.yieldMaxMs);
-  standing.yieldedAt = s.now;
-  standing.yieldUntil = s.now + standing.yieldMs;
+  const candidacy = s.candidacy as Candidacy;
+  if (s.now - candidacy.yieldedAt > config.yieldResetMs) candidacy.yieldMs = 0;
+  candidacy.yieldMs =
+    candidacy.yieldMs === 0 ? config.yieldMs : Math.min(candidacy.yieldMs * 2, config.yieldMaxMs);
+  candidacy.yieldedAt = s.now;
+  candidacy.yieldUntil = s.now + candidacy.yieldMs;
 }
 
 /** The earliest expiry of these timers, or `latest` if that is sooner. */
-export function nextElectionTimer(
-  { candidacy: standing, now }: ReplicaState,
-  latest: number,
-): number {
+export function nextElectionTimer({ candidacy, now }: ReplicaState, latest: number): number {
   let at = latest;
-  if (standing.campaignAt !== null) at = Math.min(at, standing.campaignAt);
-  if (standing.waitUntil > now) at = Math.min(at, standing.waitUntil);
-  if (standing.yieldUntil > now) at = Math.min(at, standing.yieldUntil);
+  if (candidacy.campaignAt !== null) at = Math.min(at, candidacy.campaignAt);
+  if (candidacy.waitUntil > now) at = Math.min(at, candidacy.waitUntil);
+  if (candidacy.yieldUntil > now) at = Math.min(at, candidacy.yieldUntil);
   return at;
 }

@@ -164,7 +164,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/candidacy.ts',
-        find: '  standing.yieldUntil = s.now + standing.yieldMs;\n',
+        find: '  candidacy.yieldUntil = s.now + candidacy.yieldMs;\n',
         replace: '',
       },
     ],
