@@ -208,7 +208,9 @@ export class GroupSession implements GroupHandlers {
   /** How many of the user's new files no other member has downloaded yet. */
   get unreplicatedFiles(): number {
     const peer = this.#peerIfOpen();
-    return peer !== null && hasRecipients(peer.status()) ? peer.last.files.undelivered : 0;
+    return peer !== null && hasRecipients(peer.status())
+      ? peer.latestInstance.files.undelivered
+      : 0;
   }
 
   /**
@@ -238,7 +240,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   postGreetings(): void {
-    this.peer?.last.mailbox.postGreetings();
+    this.peer?.latestInstance.mailbox.postGreetings();
   }
 
   /** Counts the unread messages now, so that the next snapshot is right about them. */
@@ -250,7 +252,7 @@ export class GroupSession implements GroupHandlers {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.conversation : null;
-    const deliveries = this.#peerIfOpen()?.last.mailbox.deliveries() ?? [];
+    const deliveries = this.#peerIfOpen()?.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.marks;
     return {
       phase: this.phase,
@@ -542,7 +544,7 @@ export class GroupSession implements GroupHandlers {
         const packed = await node.history.packedEntries(from);
         return { packed, decided: node.decisionsFrom(from), clocks: this.#clocksOf(node) };
       },
-      clocks: () => this.#clocksOf(peer.last),
+      clocks: () => this.#clocksOf(peer.latestInstance),
       onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.emit({ kind: 'rows-changed', payload: change });

@@ -9,7 +9,7 @@ export interface PeerHandle extends Pick<
   'sendPresence' | 'status' | 'watch' | 'leave' | 'close'
 > {
   /** The running instance, or the last one while suspended. */
-  readonly last: Peer;
+  readonly latestInstance: Peer;
   /** Resolves with the running instance; while suspended, only after the resume. */
   readonly whenRunning: () => Promise<Peer>;
 }

@@ -90,7 +90,7 @@ class SuspendablePeer implements PeerHandle {
     this.#deps = deps;
   }
 
-  get last(): Peer {
+  get latestInstance(): Peer {
     return this.#peer;
   }
 

@@ -62,7 +62,7 @@ export class Pairing {
     const current = this.#current;
     await this.#turn;
     const peer = current === this.#current ? this.#peer : null;
-    return peer !== null && (await writeNote(peer.last, 'devices', note, [to])) !== null;
+    return peer !== null && (await writeNote(peer.latestInstance, 'devices', note, [to])) !== null;
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
@@ -101,11 +101,11 @@ export class Pairing {
     if (!opened.ok) return opened;
     this.#peer = opened.value;
     const seen = new Set<string>();
-    opened.value.last.notes.subscribe('devices', ({ author, content, id }) => {
+    opened.value.latestInstance.notes.subscribe('devices', ({ author, content, id }) => {
       const note = seen.has(id) ? null : decodeNote(deviceNote, content);
       seen.add(id);
       if (note !== null && options === this.#current) onNote(note, author);
     });
-    return ok(opened.value.last);
+    return ok(opened.value.latestInstance);
   }
 }

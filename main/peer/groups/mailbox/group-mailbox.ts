@@ -101,7 +101,7 @@ export class GroupMailbox implements MailboxHandlers {
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#options.peer()?.last.mailbox.flush();
+    await this.#options.peer()?.latestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */

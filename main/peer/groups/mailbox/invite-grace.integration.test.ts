@@ -9,7 +9,10 @@ test('the app lists an invite during its grace, without a link to share', () => 
     ...{ until: Date.now() - ago, uses: 0, used: 0, isRevoked: false, link: 'lockstep://x' },
   }));
   const listed = (mailbox?: object) => {
-    const peer = { status: () => ({ mailbox }), last: { membership: { invites: () => invites } } };
+    const peer = {
+      status: () => ({ mailbox }),
+      latestInstance: { membership: { invites: () => invites } },
+    };
     return new GroupInvites({ peer, site: () => null }).getInvites();
   };
   expect(listed({ state: 'on' })).toEqual([{ ...invites[0], link: null }]);

@@ -146,7 +146,7 @@ export class GroupFiles implements FileHandlers {
 
   /** A message's file; null until it is complete. */
   whole(message: MessageId): CompleteFile | null {
-    const state = this.#peer.last.files.stateOf(message);
+    const state = this.#peer.latestInstance.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>
       (await this.#peer.whenRunning()).files.read(message, from, length);

@@ -31,7 +31,7 @@ export class GroupInvites implements InviteHandlers {
     const { peer } = this.#options;
     // With a mailbox, an expired invite still admits for a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
-    return peer.last.membership
+    return peer.latestInstance.membership
       .invites()
       .filter((invite) => isInviteUsable(invite, now - graceMs))
       .map((invite) =>
@@ -54,7 +54,7 @@ export class GroupInvites implements InviteHandlers {
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#options.peer.last.membership.rejoinLink();
+    return this.#options.peer.latestInstance.membership.rejoinLink();
   }
 
   async #make(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {

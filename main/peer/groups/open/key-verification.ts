@@ -18,12 +18,12 @@ export class KeyVerification implements SafetyNumberHandlers {
   }
 
   getSafetyNumber(): Answer<'getSafetyNumber'> {
-    return this.#options.peer.last.membership.safetyNumber();
+    return this.#options.peer.latestInstance.membership.safetyNumber();
   }
 
   confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
     const { peer, saveVerifiedKeys } = this.#options;
-    if (peer.last.membership.safetyNumber().digits.join() !== digits.join()) return null;
+    if (peer.latestInstance.membership.safetyNumber().digits.join() !== digits.join()) return null;
     const members = personsOf(peer.status().members).filter(isAdmittedMember);
     const verifiedKeys = members.map(({ key }) => key);
     saveVerifiedKeys(verifiedKeys);

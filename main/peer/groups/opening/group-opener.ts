@@ -460,7 +460,7 @@ export class GroupOpener {
   ): Promise<void> {
     const { group, host, id, key, port } = ready;
     // A greeting can be final before it is accepted here, and would then also stay in the pending list.
-    await peer.last.greetings.stored();
+    await peer.latestInstance.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.opening.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#stored();
@@ -476,7 +476,7 @@ export class GroupOpener {
     );
     attempt.conversation = conversation;
     attempt.open = open;
-    await conversation.begin(peer.last.history.pending());
+    await conversation.begin(peer.latestInstance.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === stored?.topic)?.id ?? null,

@@ -17,7 +17,7 @@ function groupWith(hear, cursor = { from: 1, fork: 'id' }) {
   const group = {
     ref: 'ref',
     phase: { kind: 'open', group: 'id' },
-    peer: { last: peer, status: peer.status },
+    peer: { latestInstance: peer, status: peer.status },
     withKnownDeparture: (same) => same,
   };
   const heard = [];

@@ -23,7 +23,7 @@ export function runningOf(
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.withKnownDeparture(handle.status());
-  return { group, id: group.phase.group, peer: handle.last, status };
+  return { group, id: group.phase.group, peer: handle.latestInstance, status };
 }
 
 export function allRunning(manager: Pick<GroupManager, 'list'>): readonly Running[] {

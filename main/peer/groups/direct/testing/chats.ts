@@ -8,7 +8,7 @@ import { until, valueOf } from '../../../node/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).peer, 'a peer').last;
+  return must(app.group(group).peer, 'a peer').latestInstance;
 }
 
 /** `host` founds a group, and the guests join it. */
