@@ -52,7 +52,7 @@ let isComplete = false;
 while (!isComplete) {
   ({ isComplete } = await view.ask({
     kind: 'search',
-    typed: PEOPLE[0] ?? '',
+    query: PEOPLE[0] ?? '',
     before: null,
     limit: 1,
   }));

@@ -112,7 +112,7 @@ let isComplete = false;
 while (!isComplete)
   ({ isComplete } = await building.view.ask({
     kind: 'search',
-    typed: 'ka',
+    query: 'ka',
     before: null,
     limit: 1,
   }));
@@ -140,7 +140,7 @@ report(
   '100 rows anywhere, again',
   await timed(100, (i) => again.view.ask({ kind: 'rows', from: anywhere(i), limit: 100 })),
 );
-for (const typed of [
+for (const query of [
   'k',
   'ka',
   'kal',
@@ -155,10 +155,10 @@ for (const typed of [
   '#777777',
   '2021-11-11',
 ]) {
-  const question = { typed, before: null, limit: 50 };
+  const question = { query, before: null, limit: 50 };
   const { hits } = await again.view.ask({ kind: 'search', ...question });
   report(
-    `search: ${typed} (${hits.length} hits)`,
+    `search: ${query} (${hits.length} hits)`,
     await timed(10, () => again.view.ask({ kind: 'search', ...question })),
   );
 }

@@ -1090,7 +1090,7 @@ describe('searching', () => {
     await userEvent.keyboard('lake');
     expect(asked(fake, 'search').at(-1)).toEqual({
       group: 'here',
-      typed: 'lake',
+      query: 'lake',
       before: null,
       limit: 50,
     });
@@ -1119,7 +1119,7 @@ describe('searching', () => {
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Yesterday');
     await userEvent.keyboard('{Enter}');
     const yesterday = typedDay(daysAfter(dayOf(Date.now()), -1));
-    expect(asked(fake, 'search').at(-1)).toMatchObject({ typed: yesterday });
+    expect(asked(fake, 'search').at(-1)).toMatchObject({ query: yesterday });
     await userEvent.click(screen.getByRole('button', { name: 'Go to a day' }));
     await userEvent.keyboard('{Escape}');
     expect(screen.getByRole('search')).toBeDefined();

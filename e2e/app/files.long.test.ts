@@ -112,7 +112,7 @@ test('the gallery lists every sent file and filters by kind', async () => {
   await gallery.waitFor({ state: 'detached' });
 
   await keyboard.press('Control+f');
-  await keyboard.type(t.search.hints.picture.typed);
+  await keyboard.type(t.search.hints.picture.query);
   await expect.poll(() => page.getByRole('option').count()).toBe(3);
   expect(ada.complaints).toEqual([]);
 });

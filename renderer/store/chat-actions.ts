@@ -42,10 +42,10 @@ export interface ChatActions
   readonly goTo: (seq: Seq, keepsOrigin?: boolean) => void;
   readonly goBack: () => void;
   /** Opens the search panel, optionally with a query. */
-  readonly openSearch: (typed?: string | null) => void;
+  readonly openSearch: (query?: string | null) => void;
   readonly endSearch: () => void;
   /** Highlights a query's matches in the conversation. */
-  readonly highlightMatches: (typed: string) => void;
+  readonly highlightMatches: (query: string) => void;
   /** Replaces the open dialog; null closes it. */
   readonly openDialog: (dialog: DialogState | null) => void;
   /** Runs a command from a menu, a shortcut or the palette, if it is enabled. */

@@ -95,12 +95,12 @@ export interface MessageSelection {
 /** A request to open the search. Each request is a new object, compared by identity. */
 export interface OpenSearchRequest {
   /** The initial query; null leaves the input as it is. */
-  readonly typed: string | null;
+  readonly query: string | null;
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */
 export interface ListSearch {
-  readonly typed: string;
+  readonly query: string;
   /** A command has requested the focus for the field, which has not taken it yet. */
   readonly isWanted: boolean;
 }

@@ -219,15 +219,15 @@ function createNavigation(
       latestJump += 1;
       apply({ kind: 'fields-set', destination: { kind: 'back' } });
     },
-    openSearch: (typed = null) =>
+    openSearch: (query = null) =>
       apply({
         kind: 'fields-set',
         dialog: null,
-        searching: { typed },
-        highlightedQuery: typed ?? '',
+        searching: { query },
+        highlightedQuery: query ?? '',
       }),
     endSearch: () => apply({ kind: 'fields-set', searching: null, highlightedQuery: '' }),
-    highlightMatches: (typed) => apply({ kind: 'fields-set', highlightedQuery: typed }),
+    highlightMatches: (query) => apply({ kind: 'fields-set', highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
 }
 

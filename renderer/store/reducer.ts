@@ -143,7 +143,7 @@ export const INITIAL_STATE: ChatState = {
   discarded: null,
   listDrafts: new Map(),
   settingsUnsaved: 0,
-  listSearch: { typed: '', isWanted: false },
+  listSearch: { query: '', isWanted: false },
   dialog: null,
   app: {
     groups: [],

@@ -17,7 +17,7 @@ import './combobox.css';
 export function Combobox(props: {
   readonly title: string;
   readonly placeholder: string;
-  readonly sectionsFor: (typed: string) => readonly PaletteSection[];
+  readonly sectionsFor: (query: string) => readonly PaletteSection[];
   readonly onChoose: (item: PaletteItem) => void;
   readonly onClose: () => void;
   /** Why the last choice failed. */
@@ -26,9 +26,9 @@ export function Combobox(props: {
   const { error = null, onChoose, onClose, placeholder, title } = props;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   const [chosen, setChosen] = useState(0);
-  const sections = props.sectionsFor(typed);
+  const sections = props.sectionsFor(query);
   const items = sections.flatMap((section) => section.items);
   const at = Math.min(chosen, items.length - 1);
 
@@ -58,9 +58,9 @@ export function Combobox(props: {
         placeholder={placeholder}
         autoComplete="off"
         spellCheck={false}
-        value={typed}
+        value={query}
         onChange={(event) => {
-          setTyped(event.target.value);
+          setQuery(event.target.value);
           setChosen(0);
         }}
         onKeyDown={onKeyDown}

@@ -224,7 +224,7 @@ export const LISTING_REQUESTS = {
   getSavedMessages: ask({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
   searchAllGroups: ask(
-    { typed: line, limit: integer(1, GROUP_HITS_MAX) },
+    { query: line, limit: integer(1, GROUP_HITS_MAX) },
     (): MessageListing => EMPTY_LISTING,
   ),
 };
@@ -370,7 +370,7 @@ export const QUERY_REQUESTS = {
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
   search: inGroup(
-    { typed: line, before: v.nullable(place), limit: integer(1, 200) },
+    { query: line, before: v.nullable(place), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */

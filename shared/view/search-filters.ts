@@ -20,13 +20,13 @@ const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
 /** Tests everything but the query's terms. Null for a query that is empty or a jump. `startOf` gives a day's local midnight. */
 export function searchFilterOf(
-  typed: string,
+  query: string,
   nameOf: (author: PersonKey) => string,
   known: readonly TopicView[],
   startOf: (day: string) => number,
 ): ((row: AnyTextRow) => boolean) | null {
-  const wanted = parseSearch(typed);
-  if (isEmptySearch(wanted) || POINT.test(typed)) return null;
+  const wanted = parseSearch(query);
+  if (isEmptySearch(wanted) || POINT.test(query)) return null;
   const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, known);
   return (row) =>

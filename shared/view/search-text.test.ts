@@ -35,15 +35,15 @@ test.each([
   ['世界', ['世界']],
   ['mail gro', ['Grö', 'mail']],
   ['öße grö', ['Grö']],
-])('%s is found', (typed, marked) => {
+])('%s is found', (query, marked) => {
   const text = 'Größe: 你好世界, e-mail. Élan vital';
-  const { marks } = matchSearchTerms(text, parseSearch(typed));
+  const { marks } = matchSearchTerms(text, parseSearch(query));
   expect(marks.map(([from, to]) => text.slice(from, to))).toEqual(marked);
 });
 
 test.each(FINDS)('texts are found in every language: $language', ({ found, other, text }) => {
-  const isFound = (typed: string): boolean => matchSearchTerms(text, parseSearch(typed)).hasAll;
-  expect(found.filter((typed) => !isFound(typed))).toEqual([]);
+  const isFound = (query: string): boolean => matchSearchTerms(text, parseSearch(query)).hasAll;
+  expect(found.filter((query) => !isFound(query))).toEqual([]);
   expect(other.filter(isFound)).toEqual([]);
   expect(partsOf(text).filter((part) => !isFound(part))).toEqual([]);
 });
@@ -53,14 +53,14 @@ test.each([
   ['dampf', 'Donau\u00addampf\u00adschiff', 'dampf\u00ad'],
   ['학교', '고등학교에서', '학교'],
   ['ana', 'Banana', 'ana'],
-])('%s is marked in %s', (typed, text, marked) => {
-  const { marks } = matchSearchTerms(text, parseSearch(typed));
+])('%s is marked in %s', (query, text, marked) => {
+  const { marks } = matchSearchTerms(text, parseSearch(query));
   expect(marks.map(([from, to]) => text.slice(from, to))).toEqual([marked]);
 });
 
 test('all terms must match, including those with a common prefix', () => {
-  const hasAll = (typed: string): boolean =>
-    matchSearchTerms('See you soon', parseSearch(typed)).hasAll;
+  const hasAll = (query: string): boolean =>
+    matchSearchTerms('See you soon', parseSearch(query)).hasAll;
   expect(['soon see', 's so soo', '"see you" you'].map(hasAll)).toEqual([true, true, true]);
   expect(['soon later', '"you see"', '"soon you"'].map(hasAll)).toEqual([false, false, false]);
 });

@@ -78,7 +78,7 @@ const DAY = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
  * Queries are truncated to this length, UTF-16 units, because every term is matched against every text. The beginning
  * of a long pasted text is enough to find it.
  */
-const TYPED_MAX = 300;
+const QUERY_LENGTH_MAX = 300;
 
 /** The searchable text of a message: its text without spoilers, option labels, file name and link preview title. */
 export function searchableTextOf(
@@ -124,14 +124,16 @@ export function matchingTopicIds(
 }
 
 /** Parses a query. Incomplete filters, such as half a date, are ignored. */
-export function parseSearch(typed: string): ParsedSearch {
+export function parseSearch(query: string): ParsedSearch {
   const words: SearchTerm[] = [];
   const from: string[] = [];
   const topics: string[] = [];
   const has: AttachmentKind[] = [];
   const days = new Map<string, string>();
   let hasLink = false;
-  for (const [, by = '', quoted, closed, word = ''] of typed.slice(0, TYPED_MAX).matchAll(PART)) {
+  for (const [, by = '', quoted, closed, word = ''] of query
+    .slice(0, QUERY_LENGTH_MAX)
+    .matchAll(PART)) {
     const text = (quoted ?? word).trim();
     const meaning = MEANINGS[by.toLowerCase()];
     if (wordsIn(text).length === 0) continue;
@@ -298,8 +300,8 @@ function markIn(
 }
 
 /** Whether a name matches the typed text, by the same rules as a message. */
-export function nameMatches(name: string, typed: string): boolean {
-  const phrase = phraseOf({ text: typed, isExact: false });
+export function nameMatches(name: string, query: string): boolean {
+  const phrase = phraseOf({ text: query, isExact: false });
   const there = wordsIn(name);
   return phrase.words.length === 0 || there.some((_, i) => markOf(name, there, i, phrase) !== null);
 }

@@ -107,7 +107,7 @@ const preferred = {
   digits: ['12345'],
   messages: [MESSAGE],
   draftTarget: { kind: 'reply', message: MESSAGE },
-  typed: 'from:ann hi',
+  query: 'from:ann hi',
   url: 'https://example.org/',
 };
 

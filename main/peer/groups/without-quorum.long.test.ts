@@ -54,8 +54,8 @@ async function leftAlone() {
   const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
   await finalAt(node, node.messages.sendMessage('Which quince?', { re: message }));
-  const found = async (typed: string): Promise<readonly string[]> => {
-    const { hits } = await ada.queries.search({ typed, before: null, limit: 10 });
+  const found = async (query: string): Promise<readonly string[]> => {
+    const { hits } = await ada.queries.search({ query, before: null, limit: 10 });
     return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
   };
   await until(async () => expect(await found('quince')).toHaveLength(2));

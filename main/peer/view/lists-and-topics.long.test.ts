@@ -156,7 +156,7 @@ test('search finds a list by its options, and deleting the list leaves nothing o
   );
   const found = (view: ViewDatabase): readonly number[] =>
     ['train', 'bicycle', 'has:list'].map(
-      (typed) => view.search({ typed, before: null, limit: 9 }).hits.length,
+      (query) => view.search({ query, before: null, limit: 9 }).hits.length,
     );
   expect(found(viewOf([list, added], DECIDED, 1))).toEqual([1, 1, 1]);
   const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], DECIDED, 1);
@@ -196,8 +196,8 @@ test('a topic has its own unread count and search filter, and a muted topic is n
     3, 2,
   ]);
   const topics = [{ id: TRIP, name: 'Our trip', by: ann.key, isClosed: false }];
-  const found = (typed: string) =>
-    textsOf(view.search({ typed, topics, before: null, limit: 9 }).hits.map(({ row }) => row));
+  const found = (query: string) =>
+    textsOf(view.search({ query, topics, before: null, limit: 9 }).hits.map(({ row }) => row));
   expect([found('in:trip'), found('one in:trip'), found('lake in:nowhere')]).toEqual([
     ['5 lake four', '2 lake one'],
     ['2 lake one'],

@@ -112,12 +112,12 @@ class Reader {
     return this.follower.answer({ kind: 'rows', from: 1, limit: 10_000 }) as readonly Row[];
   }
 
-  search(typed: string, before: Place | null = null): SearchResult {
-    return this.follower.answer({ kind: 'search', typed, before, limit: 10 }) as SearchResult;
+  search(query: string, before: Place | null = null): SearchResult {
+    return this.follower.answer({ kind: 'search', query, before, limit: 10 }) as SearchResult;
   }
 
-  texts(typed: string): readonly string[] {
-    return this.search(typed).hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
+  texts(query: string): readonly string[] {
+    return this.search(query).hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
   }
 }
 
@@ -536,8 +536,8 @@ test('search matches word prefixes, authors and dates', async () => {
     [keyOf(1), 'Ada'],
     [keyOf(2), 'Ada (2)'],
   ]);
-  const found = (typed: string): readonly Place[] => {
-    const question = { kind: 'search', typed, before: null, limit: 10, names } as const;
+  const found = (query: string): readonly Place[] => {
+    const question = { kind: 'search', query, before: null, limit: 10, names } as const;
     return (reader.follower.answer(question) as SearchResult).hits.map(({ row }) => row.place);
   };
   expect([found('from:"Ada (2)"'), found('from:ada')]).toEqual([
@@ -558,8 +558,8 @@ test('texts are found in every language', async () => {
   const texts = FINDS.map(({ text }, i) => says(i + 1, 1, text));
   const reader = await readAll(newFolder(), story([1], ...texts));
   for (const { found, other, text } of FINDS) {
-    const isFound = (typed: string): boolean => reader.texts(typed).includes(text);
-    expect([...found, ...partsOf(text)].filter((typed) => !isFound(typed))).toEqual([]);
+    const isFound = (query: string): boolean => reader.texts(query).includes(text);
+    expect([...found, ...partsOf(text)].filter((query) => !isFound(query))).toEqual([]);
     expect(other.filter(isFound)).toEqual([]);
   }
   reader.follower.close();

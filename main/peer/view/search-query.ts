@@ -68,8 +68,8 @@ export type JumpTarget =
   | { readonly kind: 'day'; readonly time: number };
 
 /** Parses `#1042` and `2026-12-01`; null for anything else, including the same in quotation marks. */
-export function parseJumpTarget(typed: string): JumpTarget | null {
-  const [, number, day] = /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(typed) ?? [];
+export function parseJumpTarget(query: string): JumpTarget | null {
+  const [, number, day] = /^\s*(?:#(\d{1,15})|(\d{4}-\d\d-\d\d))\s*$/.exec(query) ?? [];
   if (number !== undefined) return { kind: 'number', seq: Number(number) };
   const time = day === undefined ? Number.NaN : startOf(day);
   return Number.isNaN(time) ? null : { kind: 'day', time };

@@ -316,8 +316,8 @@ export class ViewDatabase {
 
   /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
   search(question: ViewSearchQuery): SearchResult {
-    const { before, hiders = new Map(), limit, names = new Map(), topics = [], typed } = question;
-    const point = parseJumpTarget(typed);
+    const { before, hiders = new Map(), limit, names = new Map(), topics = [], query } = question;
+    const point = parseJumpTarget(query);
     if (point !== null) {
       const place =
         point.kind === 'number'
@@ -329,7 +329,7 @@ export class ViewDatabase {
         isComplete: true,
       };
     }
-    const wanted = parseSearch(typed);
+    const wanted = parseSearch(query);
     const known = Object.entries(this.#state.view.people);
     const people = new Map([...known.map(([key, { name }]) => [key, name] as const), ...names]);
     const hidden = [...hiders.keys()].flatMap(

@@ -139,7 +139,7 @@ export type ViewQuery =
 
 /** See `search` in shared/ipc/contract.ts. */
 export interface ViewSearchQuery {
-  readonly typed: string;
+  readonly query: string;
   /** Only rows before this place; null for all. */
   readonly before: Place | null;
   readonly limit: number;

@@ -16,10 +16,10 @@ import { useTask } from './use-task.ts';
 const MONTHS_MAX = 400;
 
 export function ArchiveReader({ messages }: { readonly messages: readonly ArchivedMessage[] }) {
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   const [destination, setDestination] = useState<Destination>({ index: 0, isHit: false });
   const [month, setMonth] = useState(monthOf(messages[0]));
-  const search = useMemo(() => parseSearch(typed), [typed]);
+  const search = useMemo(() => parseSearch(query), [query]);
   const isSearching = !isEmptySearch(search);
   const found = useTask(
     useCallback(
@@ -45,8 +45,8 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
           className="search-field"
           aria-label={t.archive.search}
           placeholder={t.archive.search}
-          value={typed}
-          onChange={({ target }) => setTyped(target.value)}
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
           onKeyDown={({ key, shiftKey }) => {
             if (key === 'Enter') step(shiftKey ? -1 : 1);
           }}

@@ -14,6 +14,6 @@ test.each([
   ['Sailboat ', '😀', '⛵'],
   ['sailboat', '🚤', '🚤'],
   ['zebra', '😀', null],
-])('query “%s” while %s is still highlighted', (typed, chosen, meant) => {
-  expect(bestEmojiMatch(typed, chosen, all)).toBe(meant);
+])('query “%s” while %s is still highlighted', (query, chosen, meant) => {
+  expect(bestEmojiMatch(query, chosen, all)).toBe(meant);
 });

@@ -13,22 +13,22 @@ interface NamedEmoji {
  * name matches the query, else the first match; null if nothing matches.
  */
 export function bestEmojiMatch(
-  typed: string,
+  query: string,
   chosen: string,
   all: readonly NamedEmoji[],
 ): string | null {
-  if (typed.trim() === '') return chosen;
-  const fitting = fittingEmojis(typed, all);
+  if (query.trim() === '') return chosen;
+  const fitting = fittingEmojis(query, all);
   return fitting.some(({ emoji }) => emoji === chosen) ? chosen : (fitting[0]?.emoji ?? null);
 }
 
 /** The emoji that the picker will list first; null if the query is empty or nothing matches. */
-export function firstEmoji(typed: string, all: readonly NamedEmoji[]): string | null {
-  return typed.trim() === '' ? null : (fittingEmojis(typed, all)[0]?.emoji ?? null);
+export function firstEmoji(query: string, all: readonly NamedEmoji[]): string | null {
+  return query.trim() === '' ? null : (fittingEmojis(query, all)[0]?.emoji ?? null);
 }
 
-function fittingEmojis(typed: string, all: readonly NamedEmoji[]): readonly NamedEmoji[] {
-  const words = typed.trim().toLowerCase();
+function fittingEmojis(query: string, all: readonly NamedEmoji[]): readonly NamedEmoji[] {
+  const words = query.trim().toLowerCase();
   const isCalled = (name: string): boolean => name.toLowerCase().includes(words);
   return all
     .filter(({ label, tags }) => isCalled(label) || tags.some(isCalled))

@@ -11,17 +11,17 @@ const COLUMNS = 8;
 
 export function EmojiPicker(props: {
   /** Initial search query. */
-  readonly typed: string;
+  readonly query: string;
   readonly onChoose: (emoji: string) => void;
 }) {
-  const { onChoose, typed } = props;
+  const { onChoose, query } = props;
   const data = use(loadEmojis());
   const search = useRef<HTMLInputElement>(null);
   const isTouch = useIsTouch();
   useEffect(() => {
     // The keyboard would cover the emoji.
     if (!isTouch) search.current?.focus();
-    search.current?.setSelectionRange(typed.length, typed.length);
+    search.current?.setSelectionRange(query.length, query.length);
     // oxlint-disable-next-line react/exhaustive-deps -- Once, when it opens.
   }, [isTouch]);
   useEarlyEnter(search, data, onChoose);
@@ -41,7 +41,7 @@ export function EmojiPicker(props: {
         placeholder={t.words.search}
         // Detach from the composer's form, which Enter would submit.
         form=""
-        defaultValue={typed}
+        defaultValue={query}
         ref={search}
       />
       <Picker.Viewport className="emoji-list">

@@ -25,20 +25,20 @@ export function QuickReactions(props: {
 }) {
   const { onChoose, startsOpen = false } = props;
   const [hasAll, setHasAll] = useState(startsOpen);
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   const mounted = useMounted();
 
   async function chooseTyped(): Promise<void> {
-    setTyped('');
+    setQuery('');
     setHasAll(false);
-    const first = firstEmoji(typed, (await loadEmojis()).emojis);
+    const first = firstEmoji(query, (await loadEmojis()).emojis);
     if (first !== null && mounted.current) onChoose(first);
   }
 
   /** Typing starts an emoji search. Characters typed while the picker loads are buffered for it. */
   function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
     const search = event.currentTarget.querySelector('input');
-    if (event.key === 'Enter' && search === null && typed !== '') {
+    if (event.key === 'Enter' && search === null && query !== '') {
       // Enter would press the quick emoji that has the focus.
       event.preventDefault();
       void chooseTyped();
@@ -50,7 +50,7 @@ export function QuickReactions(props: {
       return;
     }
     event.preventDefault();
-    if (event.key.length === 1 && !event.ctrlKey) setTyped(typed + event.key);
+    if (event.key.length === 1 && !event.ctrlKey) setQuery(query + event.key);
     setHasAll(true);
   }
 
@@ -67,14 +67,14 @@ export function QuickReactions(props: {
           label={t.emoji.all}
           aria-expanded={hasAll}
           onClick={() => {
-            setTyped('');
+            setQuery('');
             setHasAll(!hasAll);
           }}
         />
       </div>
       {hasAll && (
         <OnDemand loading={<span className="emoji-note">{t.emoji.loading}</span>}>
-          <EmojiPicker typed={typed} onChoose={onChoose} />
+          <EmojiPicker query={query} onChoose={onChoose} />
         </OnDemand>
       )}
     </div>

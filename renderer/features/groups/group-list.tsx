@@ -93,7 +93,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
 /** The groups and the archive; during a search, the groups whose name or description matches, and the hits. */
 function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
   const { direct, groups, selected } = useChat((state) => state.app);
-  const typed = useChat(({ listSearch }) => listSearch.typed.trim());
+  const query = useChat(({ listSearch }) => listSearch.query.trim());
   const lineOf = (group: GroupCard): ReactNode => (
     <GroupLine
       key={group.ref}
@@ -103,15 +103,15 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
     />
   );
   const listed = groups.filter(({ description = '', isArchived, name }) =>
-    typed === ''
+    query === ''
       ? isArchived !== true
-      : nameMatches(name, typed) || nameMatches(description, typed),
+      : nameMatches(name, query) || nameMatches(description, query),
   );
   // An accepted invitation has a card a moment before it ends.
   const invitations = (direct?.invitations ?? []).filter(
-    ({ chat }) => typed === '' && !groups.some(({ group }) => group === chat),
+    ({ chat }) => query === '' && !groups.some(({ group }) => group === chat),
   );
-  const archived = typed === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
+  const archived = query === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (
     <div className="groups-scroller">
       <ul className="groups-list" hidden={invitations.length + listed.length === 0}>
@@ -121,9 +121,9 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
         {listed.map(lineOf)}
       </ul>
       {archived.length > 0 && <ArchivedGroups groups={archived} lineOf={lineOf} />}
-      {typed !== '' && (
+      {query !== '' && (
         <OnDemand>
-          <GroupHits typed={typed} />
+          <GroupHits query={query} />
         </OnDemand>
       )}
     </div>

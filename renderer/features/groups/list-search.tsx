@@ -10,11 +10,11 @@ import { useBackGesture } from '../../ui/touch/back-stack.ts';
 
 export function ListSearch() {
   const { run, setListSearch } = useActions();
-  const { isWanted, typed } = useChat((state) => state.listSearch);
+  const { isWanted, query } = useChat((state) => state.listSearch);
   const field = useRef<HTMLInputElement>(null);
   const tooltipWithShortcut = useTooltipWithShortcut();
-  const clear = (): void => setListSearch({ typed: '' });
-  useBackGesture(typed !== '', clear);
+  const clear = (): void => setListSearch({ query: '' });
+  useBackGesture(query !== '', clear);
   useEffect(() => {
     if (!isWanted) return;
     // Deferred, because a list that opens as an overlay takes the focus itself.
@@ -37,16 +37,16 @@ export function ListSearch() {
           autoComplete="off"
           spellCheck={false}
           maxLength={LINE_LENGTH_MAX}
-          value={typed}
-          onChange={({ target }) => setListSearch({ typed: target.value })}
+          value={query}
+          onChange={({ target }) => setListSearch({ query: target.value })}
           onKeyDown={(event) => {
-            if (event.key !== 'Escape' || typed === '') return;
+            if (event.key !== 'Escape' || query === '') return;
             // The next Escape closes an overlay.
             event.stopPropagation();
             clear();
           }}
         />
-        {typed !== '' && (
+        {query !== '' && (
           <IconButton
             Icon={X}
             size={16}

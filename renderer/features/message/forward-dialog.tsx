@@ -59,7 +59,7 @@ export function ForwardDialog(props: {
       placeholder={
         messages.length > 1 ? t.forwarding.several(messages.length) : t.forwarding.placeholder
       }
-      sectionsFor={(typed) => forwardTargetsFor(state, typed)}
+      sectionsFor={(query) => forwardTargetsFor(state, query)}
       onChoose={(item) => void forwardTo(item)}
       onClose={onClose}
       error={error}

@@ -6,11 +6,11 @@ import { useActions } from '../../store/store-context.tsx';
 import { MessageListing } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
-export function GroupHits({ typed }: { readonly typed: string }) {
+export function GroupHits({ query }: { readonly query: string }) {
   const { openMessage, searchAllGroups } = useActions();
   const ask = useCallback(
-    (limit: number) => searchAllGroups({ typed, limit }),
-    [searchAllGroups, typed],
+    (limit: number) => searchAllGroups({ query, limit }),
+    [searchAllGroups, query],
   );
   const { isCurrent, listing, showMore } = useListing(ask, GROUP_HITS_MAX);
   return (

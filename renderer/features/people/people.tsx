@@ -59,7 +59,7 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
 function Everybody(props: { readonly status: PeerStatus; readonly isMissed: boolean }) {
   const { isMissed, status } = props;
   const { openDialog } = useActions();
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   const title = useId();
   const areLost = useChat(
     (state) => state.app.capabilities.startsGroups && lostVoters(state, Date.now()).length > 0,
@@ -67,7 +67,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
   const { away, here } = peopleOf(status);
   const count = here.length + away.length;
   const isMany = count >= MANY;
-  const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, typed);
+  const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
   const found = { here: here.filter(isFound), away: away.filter(isFound) };
   return (
     <div
@@ -76,7 +76,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
       aria-label={t.people.title}
       onKeyDown={moveToNeighbour}
     >
-      {isMany && <PeopleSearch typed={typed} onType={setTyped} />}
+      {isMany && <PeopleSearch query={query} onType={setQuery} />}
       <div className="people-found">
         {isMany && (
           <p className="details-note" role="status">
@@ -101,7 +101,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
             )}
           </section>
         )}
-        {count > 1 && typed === '' && (
+        {count > 1 && query === '' && (
           <button
             type="button"
             className="people-compare"
@@ -117,8 +117,8 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
 }
 
 /** Enter opens the first match; Escape clears the filter. */
-function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: string) => void }) {
-  const { onType, typed } = props;
+function PeopleSearch(props: { readonly query: string; readonly onType: (query: string) => void }) {
+  const { onType, query } = props;
   return (
     <input
       className="field-input"
@@ -127,11 +127,11 @@ function PeopleSearch(props: { readonly typed: string; readonly onType: (typed: 
       placeholder={t.people.search}
       autoComplete="off"
       spellCheck={false}
-      value={typed}
+      value={query}
       onChange={({ target }) => onType(target.value)}
       onKeyDown={(event) => {
         if (event.key === 'Enter') namesBeside(event.currentTarget)[0]?.click();
-        if (event.key !== 'Escape' || typed === '') return;
+        if (event.key !== 'Escape' || query === '') return;
         // Escape would otherwise also close the overlaid sidebar.
         event.stopPropagation();
         event.preventDefault();

@@ -47,7 +47,7 @@ function useActivity(who: PersonKey): Activity | null {
     return member?.admitted ?? member?.joined;
   });
   const load = useCallback(async (): Promise<Activity> => {
-    const { hits } = await search({ typed: authorQuery(name), before: null, limit: LOOKED_AT });
+    const { hits } = await search({ query: authorQuery(name), before: null, limit: LOOKED_AT });
     const last = hits.find(({ row }) => row.author === who)?.row ?? null;
     const from = joined === undefined ? null : await findPlace({ seq: joined });
     const [row] = from === null ? [] : await loadRows({ from, limit: 1 });

@@ -22,8 +22,8 @@ test.each([
   ['lake', []],
   ['', []],
   ['#2', []],
-])('%j finds %j', (typed, found) => {
-  const ids = findNewHits(state, typed, 0).map(({ row }) => row.id);
+])('%j finds %j', (query, found) => {
+  const ids = findNewHits(state, query, 0).map(({ row }) => row.id);
   expect(ids).toEqual(found.map((index) => waiting[index]?.id));
 });
 

@@ -34,13 +34,13 @@ const LETTERS_MAX = 256 * 1024;
 /** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
   { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
-  typed: string,
+  query: string,
   searched: Seq,
   limit = Infinity,
 ): readonly NewHit[] {
-  const wanted = parseSearch(typed);
+  const wanted = parseSearch(query);
   const passes = searchFilterOf(
-    typed,
+    query,
     (author) => authorName(status, author),
     status?.topics ?? [],
     (day) => new Date(`${day}T00:00`).getTime(),
@@ -55,8 +55,8 @@ export function findNewHits(
     if (hits.length === limit) break;
     if (row.kind !== 'text' || !passes(row)) continue;
     let match = matches.get(row);
-    if (match?.typed !== typed)
-      match = { typed, ...matchSearchTerms(searchableTextOf(row), wanted) };
+    if (match?.query !== query)
+      match = { query, ...matchSearchTerms(searchableTextOf(row), wanted) };
     matches.set(row, match);
     if (match.hasAll) hits.push({ row, marks: match.marks });
   }
@@ -66,7 +66,7 @@ export function findNewHits(
 /** Each row's result for the latest query: the search is repeated whenever the conversation or the status changes. */
 const matches = new WeakMap<
   object,
-  { readonly typed: string } & ReturnType<typeof matchSearchTerms>
+  { readonly query: string } & ReturnType<typeof matchSearchTerms>
 >();
 
 /** Whether a hit's message was deleted or hidden after the search, including by a pending record. */

@@ -33,12 +33,12 @@ export function SearchPanel(props: {
   const { endSearch, goBack } = useActions();
   const searching = useChat((state) => state.searching);
   const search = useSearch();
-  const { at, hits, result, type, typed } = search;
+  const { at, hits, result, type, query } = search;
   const field = useModalFocus<HTMLInputElement>(true);
   const id = useId();
 
   useEffect(() => {
-    const wanted = searching?.typed ?? null;
+    const wanted = searching?.query ?? null;
     if (wanted !== null) type(wanted);
     field.current?.focus();
     // Select an old query so that typing replaces it; a prefilled query is continued instead.
@@ -82,7 +82,7 @@ export function SearchPanel(props: {
           placeholder={t.words.search}
           autoComplete="off"
           spellCheck={false}
-          value={typed}
+          value={query}
           onChange={(event) => search.type(event.target.value)}
         />
         <DayButton field={field} onChoose={search.searchAndJump} />
@@ -91,7 +91,7 @@ export function SearchPanel(props: {
       <p className="search-count" role="status">
         {result === null ? '' : describeResult(result, hits.length)}
       </p>
-      {result !== null && <AllGroupsButton typed={typed} />}
+      {result !== null && <AllGroupsButton query={query} />}
       {result === null && <Hints type={type} field={field} />}
       <Hits id={id} search={search} />
     </div>
@@ -99,7 +99,7 @@ export function SearchPanel(props: {
 }
 
 /** Continues the search in the group list. */
-function AllGroupsButton({ typed }: { readonly typed: string }) {
+function AllGroupsButton({ query }: { readonly query: string }) {
   const { endSearch, setListSearch } = useActions();
   const hasOthers = useChat(({ app }) => app.groups.length > 1);
   if (!hasOthers) return null;
@@ -109,7 +109,7 @@ function AllGroupsButton({ typed }: { readonly typed: string }) {
       className="link-button search-everywhere"
       onClick={() => {
         endSearch();
-        setListSearch({ typed, isWanted: true });
+        setListSearch({ query, isWanted: true });
       }}
     >
       {t.allGroups.search}
@@ -202,10 +202,10 @@ function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
 /** Search syntax hints, shown while the query is empty. A click inserts one. */
 function Hints(props: {
   readonly field: RefObject<HTMLInputElement | null>;
-  readonly type: (typed: string) => void;
+  readonly type: (query: string) => void;
 }) {
-  function choose(typed: string): void {
-    props.type(`${typed} `);
+  function choose(query: string): void {
+    props.type(`${query} `);
     props.field.current?.focus();
   }
 
@@ -213,15 +213,15 @@ function Hints(props: {
     const other = status?.members.find(({ departed, key }) => !isSelf(status, key) && !departed);
     return authorName(status, other?.key ?? status?.key ?? '');
   });
-  const person = { typed: authorQuery(somebody), finds: t.search.wroteBy(somebody) };
+  const person = { query: authorQuery(somebody), finds: t.search.wroteBy(somebody) };
   const topic = useChat((state) => (shownTopic(state) ?? topicsIn(state)[0])?.name);
-  const topics = topic === undefined ? [] : [{ typed: topicQuery(topic), finds: t.topics.finds }];
+  const topics = topic === undefined ? [] : [{ query: topicQuery(topic), finds: t.topics.finds }];
   return (
     <ul className="search-hints">
-      {[person, ...topics, ...Object.values(t.search.hints)].map(({ finds, typed }) => (
-        <li key={typed}>
-          <button type="button" onClick={() => choose(typed)}>
-            <span className="search-hint">{typed}</span>
+      {[person, ...topics, ...Object.values(t.search.hints)].map(({ finds, query }) => (
+        <li key={query}>
+          <button type="button" onClick={() => choose(query)}>
+            <span className="search-hint">{query}</span>
             {finds}
           </button>
         </li>

@@ -21,7 +21,7 @@ const NEAR = 10;
 /** The hits so far. */
 interface Result extends SearchResult {
   /** The query. */
-  readonly typed: string;
+  readonly query: string;
   readonly hasOlder: boolean;
   /** The row numbering to which the hits' positions refer. */
   readonly numbering: number;
@@ -46,8 +46,8 @@ function asOneWord(name: string): string {
 
 export function useSearch() {
   const { goTo, goToMessage, highlightMatches } = useActions();
-  const [typed, setTyped] = useState('');
-  const { findOlder, hits, result } = useHits(typed, HITS_AT_ONCE);
+  const [query, setQuery] = useState('');
+  const { findOlder, hits, result } = useHits(query, HITS_AT_ONCE);
   /** The current hit. */
   const [shown, setShown] = useState<MessageId | null>(null);
   const hasJumped = useRef(false);
@@ -55,7 +55,7 @@ export function useSearch() {
   const [isJumpQueued, setJumpQueued] = useState(false);
   const at = hits.findIndex(({ row }) => row.id === shown);
 
-  useEffect(() => highlightMatches(typed), [highlightMatches, typed]);
+  useEffect(() => highlightMatches(query), [highlightMatches, query]);
 
   const show = useCallback(
     ({ row }: AnyHit): void => {
@@ -67,7 +67,7 @@ export function useSearch() {
     [goTo, goToMessage],
   );
 
-  const isThere = result !== null && result.typed === typed;
+  const isThere = result !== null && result.query === query;
   const [first] = hits;
   useEffect(() => {
     if (!isJumpQueued || !isThere) return;
@@ -76,18 +76,18 @@ export function useSearch() {
   }, [first, isJumpQueued, isThere, show]);
 
   return {
-    typed,
+    query,
     result,
     hits,
     /** Index of the current hit; -1 if there is none. */
     at,
-    type: setTyped,
+    type: setQuery,
     show,
     findOlder,
     /** Shows another hit: the next older one by 1, the next newer one by -1. */
     step: (by: 1 | -1): void => {
       if (!isThere) {
-        setJumpQueued(typed.trim() !== '');
+        setJumpQueued(query.trim() !== '');
         return;
       }
       const next = hits[Math.max(0, at + by)];
@@ -96,7 +96,7 @@ export function useSearch() {
     },
     /** Searches and jumps to the first hit. */
     searchAndJump: (wanted: string): void => {
-      setTyped(wanted);
+      setQuery(wanted);
       setJumpQueued(true);
     },
     /** Whether the search has jumped anywhere, so that there is a position to return to. */
@@ -105,13 +105,13 @@ export function useSearch() {
 }
 
 /** The hits for a query, including newly arrived messages, and a way to load older ones, `limit` at a time. */
-export function useHits(typed: string, limit: number) {
-  const { findOlder, result } = useResult(typed, limit);
-  const [more, setMore] = useState({ typed, count: 0 });
-  const count = more.typed === result?.typed ? more.count + limit : limit;
+export function useHits(query: string, limit: number) {
+  const { findOlder, result } = useResult(query, limit);
+  const [more, setMore] = useState({ query, count: 0 });
+  const count = more.query === result?.query ? more.count + limit : limit;
   const { hits, isCut } = useWithNew(result, count);
   if (!isCut || result === null) return { findOlder, hits, result };
-  const findMore = (): void => setMore({ typed: result.typed, count });
+  const findMore = (): void => setMore({ query: result.query, count });
   return { findOlder: findMore, hits, result: { ...result, hasOlder: true } };
 }
 
@@ -124,7 +124,7 @@ function useWithNew(result: Result | null, limit: number) {
   return useMemo((): { readonly hits: readonly AnyHit[]; readonly isCut: boolean } => {
     if (result === null) return { hits: [], isCut: false };
     const known = new Set(result.hits.map(({ row }) => row.id));
-    const found = findNewHits({ conversation, status }, result.typed, result.searched, limit + 1);
+    const found = findNewHits({ conversation, status }, result.query, result.searched, limit + 1);
     if (found.length > limit) return { hits: found.slice(0, limit), isCut: true };
     const hits = [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
     return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isCut: false };
@@ -132,7 +132,7 @@ function useWithNew(result: Result | null, limit: number) {
 }
 
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */
-function useResult(typed: string, limit: number) {
+function useResult(query: string, limit: number) {
   const { search } = useActions();
   const numbering = useChat((state) => state.conversation.numbering);
   const seq = useChat((state) => state.conversation.seq);
@@ -143,23 +143,23 @@ function useResult(typed: string, limit: number) {
   const asked = useRef<SearchHit | null>(null);
 
   useEffect(() => {
-    if (typed.trim() === '') {
+    if (query.trim() === '') {
       setResult(null);
       return undefined;
     }
     let isWanted = true;
     const upTo = last.current;
-    void search({ typed, before: null, limit }).then((found) => {
+    void search({ query, before: null, limit }).then((found) => {
       if (!isWanted) return;
       const searched = found.isComplete ? upTo : 0;
       const hasOlder = found.hits.length === limit;
-      const newest = { ...found, typed, hasOlder, numbering, searched };
+      const newest = { ...found, query, hasOlder, numbering, searched };
       setResult((before) => withOlder(newest, before));
     });
     return () => {
       isWanted = false;
     };
-  }, [limit, numbering, round, search, typed]);
+  }, [limit, numbering, round, search, query]);
 
   const isOutdated = result !== null && result.searched !== seq;
   // A throttle, not a debounce: the timer starts with each result, and further messages don't reset it.
@@ -174,7 +174,7 @@ function useResult(typed: string, limit: number) {
     if (result?.hasOlder !== true || last === undefined || asked.current === last) return;
     asked.current = last;
     const before = last.row.place;
-    void search({ typed: result.typed, before, limit }).then(({ hits }) => {
+    void search({ query: result.query, before, limit }).then(({ hits }) => {
       setResult((now) => {
         // The query may have changed meanwhile.
         if (now === null || now.hits.at(-1) !== last) return now;
@@ -189,7 +189,7 @@ function useResult(typed: string, limit: number) {
 
 /** Keeps the older hits of the previous result when a search is repeated, unless that could leave a gap. */
 function withOlder(newest: Result, before: Result | null): Result {
-  const isSame = newest.typed === before?.typed && newest.numbering === before.numbering;
+  const isSame = newest.query === before?.query && newest.numbering === before.numbering;
   if (!isSame || !newest.hasOlder) return newest;
   const end = newest.hits.at(-1)?.row.place ?? 0;
   const older = before.hits.filter(({ row }) => row.place < end);

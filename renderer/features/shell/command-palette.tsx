@@ -12,7 +12,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
     <Combobox
       title={t.palette.title}
       placeholder={t.palette.placeholder}
-      sectionsFor={(typed) => paletteSectionsFor(state, typed)}
+      sectionsFor={(query) => paletteSectionsFor(state, query)}
       onChoose={useChoose(onClose)}
       onClose={onClose}
     />
@@ -36,8 +36,8 @@ function useChoose(onClose: () => void): (item: PaletteItem) => void {
         run(item.command);
         return;
       case 'search':
-        if (item.isInAllGroups) setListSearch({ typed: item.typed, isWanted: true });
-        else openSearch(item.typed);
+        if (item.isInAllGroups) setListSearch({ query: item.query, isWanted: true });
+        else openSearch(item.query);
     }
   };
 }

@@ -27,7 +27,7 @@ export type PaletteItem =
   | {
       readonly kind: 'search';
       readonly words: string;
-      readonly typed: string;
+      readonly query: string;
       readonly isInAllGroups?: true;
     };
 
@@ -38,27 +38,27 @@ export interface PaletteSection {
 }
 
 /** Members are listed only for a non-empty query, since there may be many. */
-export function paletteSectionsFor(state: ChatState, typed: string): readonly PaletteSection[] {
-  const matches = matcherFor(typed);
+export function paletteSectionsFor(state: ChatState, query: string): readonly PaletteSection[] {
+  const matches = matcherFor(query);
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
   const sections: readonly PaletteSection[] = [
     { title: t.groups.title, items: groupItems(state, others).filter(matches) },
-    { title: t.people.title, items: typed.trim() === '' ? [] : peopleIn(state).filter(matches) },
-    { title: t.palette.commands, items: commandsFor(state, typed) },
-    { title: t.conversation.title, items: searchIn(state, typed.trim()) },
+    { title: t.people.title, items: query.trim() === '' ? [] : peopleIn(state).filter(matches) },
+    { title: t.palette.commands, items: commandsFor(state, query) },
+    { title: t.conversation.title, items: searchIn(state, query.trim()) },
   ];
   return sections.filter(({ items }) => items.length > 0);
 }
 
 /** The groups to which a message can be forwarded. */
-export function forwardTargetsFor(state: ChatState, typed: string): readonly PaletteSection[] {
-  const items = groupItems(state, otherGroups(state)).filter(matcherFor(typed));
+export function forwardTargetsFor(state: ChatState, query: string): readonly PaletteSection[] {
+  const items = groupItems(state, otherGroups(state)).filter(matcherFor(query));
   return items.length === 0 ? [] : [{ title: t.groups.title, items }];
 }
 
 /** A predicate for items that contain every word of the query. */
-function matcherFor(typed: string): (item: PaletteItem) => boolean {
-  const words = typed.split(/\s+/u).filter((word) => word !== '');
+function matcherFor(query: string): (item: PaletteItem) => boolean {
+  const words = query.split(/\s+/u).filter((word) => word !== '');
   return (item) => words.every((word) => nameMatches(item.words, word));
 }
 
@@ -78,25 +78,25 @@ function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
 /** The enabled commands that match the query. */
 export function commandsFor(
   state: ChatState,
-  typed: string,
+  query: string,
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', words: t.commands[command], command }) as const)
-    .filter((item) => matcherFor(typed)(item) || isNamed(item.command, typed))
-    .toSorted((a, b) => Number(isNamed(b.command, typed)) - Number(isNamed(a.command, typed)));
+    .filter((item) => matcherFor(query)(item) || isNamed(item.command, query))
+    .toSorted((a, b) => Number(isNamed(b.command, query)) - Number(isNamed(a.command, query)));
 }
 
 /** Slash commands such as `/poll` match in every language. */
-function isNamed(command: UiCommand, typed: string): boolean {
-  return command === typed.trim().toLowerCase();
+function isNamed(command: UiCommand, query: string): boolean {
+  return command === query.trim().toLowerCase();
 }
 
-function searchIn(state: ChatState, typed: string): readonly PaletteItem[] {
-  if (typed === '' || !isCommandEnabled(state, 'search')) return [];
-  const here = { kind: 'search', words: t.palette.searchFor(sanitizeLine(typed)), typed } as const;
+function searchIn(state: ChatState, query: string): readonly PaletteItem[] {
+  if (query === '' || !isCommandEnabled(state, 'search')) return [];
+  const here = { kind: 'search', words: t.palette.searchFor(sanitizeLine(query)), query } as const;
   if (state.app.groups.length < 2) return [here];
   return [
     here,
-    { ...here, words: t.allGroups.searchFor(sanitizeLine(typed)), isInAllGroups: true },
+    { ...here, words: t.allGroups.searchFor(sanitizeLine(query)), isInAllGroups: true },
   ];
 }

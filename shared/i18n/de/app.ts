@@ -82,7 +82,7 @@ export const app = {
     offers: 'Vorschläge',
     nothing: 'Nichts gefunden.',
     commands: 'Befehle',
-    searchFor: (typed: string) => `Nach „${typed}“ suchen`,
+    searchFor: (query: string) => `Nach „${query}“ suchen`,
     whatTheySaid: 'was sie gesagt haben',
   },
 

@@ -41,7 +41,7 @@ export const overview = {
     search: 'In allen Gruppen suchen',
     clear: 'Suche leeren',
     messages: 'Nachrichten',
-    searchFor: (typed: string) => `In allen Gruppen nach „${typed}“ suchen`,
+    searchFor: (query: string) => `In allen Gruppen nach „${query}“ suchen`,
     more: 'Mehr zeigen',
     narrow: 'Ergänze ein Wort, um ältere zu finden.',
     unreadable: (groups: readonly string[]) => `Ausgelassen, weil nicht geöffnet: ${and(groups)}.`,

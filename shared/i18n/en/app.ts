@@ -84,7 +84,7 @@ export const app = {
     offers: 'Offers',
     nothing: 'Nothing found.',
     commands: 'Commands',
-    searchFor: (typed: string) => `Search for “${typed}”`,
+    searchFor: (query: string) => `Search for “${query}”`,
     whatTheySaid: 'what they said',
   },
 

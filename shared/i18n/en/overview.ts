@@ -41,7 +41,7 @@ export const overview = {
     search: 'Search all groups',
     clear: 'Clear the search',
     messages: 'Messages',
-    searchFor: (typed: string) => `Search all groups for “${typed}”`,
+    searchFor: (query: string) => `Search all groups for “${query}”`,
     more: 'Show more',
     narrow: 'Add a word to find older ones.',
     unreadable: (groups: readonly string[]) => `Left out, because not open: ${and(groups)}.`,

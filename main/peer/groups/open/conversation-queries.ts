@@ -29,8 +29,8 @@ export class ConversationQueries implements QueryHandlers {
     this.#options = options;
   }
 
-  loadRows(query: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
-    return this.#options.conversation.ask({ kind: 'rows', ...query });
+  loadRows(args: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#options.conversation.ask({ kind: 'rows', ...args });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
@@ -59,15 +59,15 @@ export class ConversationQueries implements QueryHandlers {
     return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
   }
 
-  search(query: GroupArgs<'search'>): Promise<Answer<'search'>> {
+  search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, peer } = this.#options;
     const { members, topics = [] } = peer.status();
     const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.pending)];
-    return conversation.ask({ kind: 'search', ...query, names, topics, hiders });
+    return conversation.ask({ kind: 'search', ...args, names, topics, hiders });
   }
 
-  findPlace(query: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
-    return this.#options.conversation.ask({ kind: 'place', ...query });
+  findPlace(args: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
+    return this.#options.conversation.ask({ kind: 'place', ...args });
   }
 
   /** An export source over the final messages and the pending ones. */
@@ -77,7 +77,7 @@ export class ConversationQueries implements QueryHandlers {
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, group, peer } = this.#options;
     // A dummy search: only `isComplete` matters.
-    const all = { kind: 'search', typed: '#1', before: null, limit: 1 } as const;
+    const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
     const status = peer.status();
     const { commit, members, topics = [] } = status;

@@ -49,7 +49,7 @@ export async function findInGroup(
 /** The group's newest `limit` hits, and any that are pending; in no particular order. */
 export async function searchInGroup(
   group: Source,
-  typed: string,
+  query: string,
   limit: number,
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly isComplete: boolean }> {
   const { open } = group;
@@ -59,18 +59,18 @@ export async function searchInGroup(
     .snapshot()
     .pending.flatMap(({ payload }) => (payload.kind === 'edit' ? [payload.message] : []));
   const [{ hits, isComplete }, editedRows] = await Promise.all([
-    open.queries.search({ typed, before: null, limit: limit + edited.length }),
+    open.queries.search({ query, before: null, limit: limit + edited.length }),
     open.queries.findMessages({ messages: edited }),
   ]);
   const { status, pending } = group.snapshot();
   const names = displayNamesOf(status?.members ?? []);
   const passes = searchFilterOf(
-    typed,
+    query,
     (author) => names.get(author) ?? '',
     status?.topics ?? [],
     startOf,
   );
-  const wanted = parseSearch(typed);
+  const wanted = parseSearch(query);
   const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
   const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(pending));
   const messages = rows.filter(isText).flatMap((row) => {

@@ -66,11 +66,11 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
     });
   }
 
-  searchAllGroups({ limit, typed }: Args<'searchAllGroups'>): Promise<MessageListing> {
+  searchAllGroups({ limit, query }: Args<'searchAllGroups'>): Promise<MessageListing> {
     return this.#watched(async () => {
       const groups = this.#options.manager.list();
       const found = await Promise.all(
-        groups.map((group) => searchInGroup(group, typed, limit + 1)),
+        groups.map((group) => searchInGroup(group, query, limit + 1)),
       );
       const messages = found.flatMap((one) => one.messages).sort((a, b) => b.sentAt - a.sentAt);
       const listing = listingOf(messages, limit, groups);

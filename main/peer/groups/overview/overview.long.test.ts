@@ -77,8 +77,8 @@ function appAt(root = temporaryFolder()) {
       sent.findLast(({ kind }) => kind === 'app-changed')?.payload.groups ?? [],
     names: () => session.view().groups.map(({ name }) => name),
     saved: async (limit = 50) => texts(await session.listings.getSavedMessages({ limit })),
-    found: async (typed: string, limit = 50) =>
-      texts(await session.listings.searchAllGroups({ typed, limit })),
+    found: async (query: string, limit = 50) =>
+      texts(await session.listings.searchAllGroups({ query, limit })),
   };
 }
 
@@ -252,7 +252,7 @@ test('the search pages through archived and sleeping groups, and finds links', a
   await peers.suspend();
   expect(await found('map', 2)).toEqual(['Lake: map 여기https://lake.example/map', 'Lake: no map']);
   const more = async (limit: number) =>
-    (await session.listings.searchAllGroups({ typed: 'map', limit })).hasMore;
+    (await session.listings.searchAllGroups({ query: 'map', limit })).hasMore;
   expect([await more(2), await more(3)]).toEqual([true, false]);
   expect(await found('has:link')).toEqual([
     'Lake: map 여기https://lake.example/map',
