@@ -68,7 +68,7 @@ test('three members claim one seat while the leader is killed: all windows show 
   await seat(third).getByText(t.lists.waits(1)).waitFor();
   await ada.page.getByRole('tab', { name: t.lists.title }).click();
   await ada.page
-    .getByRole('button', { name: `${QUESTION} ${t.lists.looks.task} · ${t.lists.seats(1, 1)}` })
+    .getByRole('button', { name: `${QUESTION} ${t.lists.styles.task} · ${t.lists.seats(1, 1)}` })
     .waitFor();
   expect(await axeViolations(ada)).toEqual([]);
   await ada.page.getByRole('button', { name: t.lists.close }).click();

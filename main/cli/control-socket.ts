@@ -45,7 +45,7 @@ export interface ControlLogBatch {
   readonly hidings?: readonly ControlMessage[];
 }
 
-/** A pending message on the socket, where other versions expect its payload under `said`. */
+/** A pending message on the socket, where other versions expect its payload under `said`, and a list's style under `look`. */
 export type ControlMessage = Omit<PendingMessage, 'payload'> & {
   readonly said: PendingMessage['payload'];
 };

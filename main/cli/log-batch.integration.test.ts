@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deserialize } from 'node:v8';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../shared/assert.ts';
 import {
@@ -25,13 +26,19 @@ test('a running peer exports its pending messages as a closed one does, and send
   await other.peer.close();
   const message = valueOf(await peer.messages.sendMessage('at nine'));
   valueOf(await peer.messages.editMessage({ message, text: 'at ten' }));
+  const options = [{ label: 'Noon', seats: 0 }];
+  valueOf(await peer.messages.sendList({ text: 'When?', style: 'poll', isSingle: true, options }));
   const intake = await peer.files.take();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
   const picture = { media: 'picture', width: 1, height: 1, thumbnail: THUMBNAIL } as const;
   const file = { ...picture, digest, size: 5, name: 'lake.webp' };
   valueOf(await peer.messages.sendFile(file, { text: 'the lake' }));
-  const sent = pendingIn(must(await logBatchOf(peer, 1), 'it has a group'));
+  const batch = must(await logBatchOf(peer, 1), 'it has a group');
+  const sent = pendingIn(batch);
+  // Other versions read and write these field names.
+  expect(deserialize(Buffer.from(batch.pending, 'base64')).at(-2).said.list.look).toBe('poll');
+  expect(sent.at(-2)?.payload).toMatchObject({ list: { style: 'poll' } });
   expect(sent.at(-1)?.payload).toMatchObject({
     file: { name: 'lake.webp', thumbnail: { length: 0 } },
   });

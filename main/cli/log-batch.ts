@@ -2,6 +2,8 @@
 import { deserialize, serialize } from 'node:v8';
 import type { PendingMessage, Seq } from '../../shared/model.ts';
 import { isVoice } from '../../shared/record/attachment.ts';
+import type { List } from '../../shared/record/list.ts';
+import type { Payload } from '../../shared/record/payload.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlLogBatch, ControlMessage } from './control-socket.ts';
 
@@ -29,11 +31,24 @@ export function pendingIn({ hidings = [], pending }: ControlLogBatch): readonly 
     pending === undefined
       ? hidings
       : (deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[]);
-  return messages.map(({ said, ...message }) => ({ ...message, payload: said }));
+  return messages.map(({ said, ...message }) => ({
+    ...message,
+    payload: renamedInList(said, 'look', 'style'),
+  }));
 }
 
 function toControlMessage({ payload, ...message }: PendingMessage): ControlMessage {
-  return { ...message, said: payload };
+  return { ...message, said: renamedInList(payload, 'style', 'look') };
+}
+
+/** Renames a field of a payload's list; see {@link ControlMessage}. */
+function renamedInList(payload: Payload, from: string, to: string): Payload {
+  if (payload.kind !== 'text' || payload.list === undefined) return payload;
+  const fields = Object.entries(payload.list).map(([name, value]) => [
+    name === from ? to : name,
+    value,
+  ]);
+  return { ...payload, list: Object.fromEntries(fields) as List };
 }
 
 /** No export shows thumbnails. A voice message keeps its waveform, which marks it as one. */

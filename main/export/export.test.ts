@@ -119,7 +119,7 @@ test('a JSON export has no raw control character, and each field round-trips', a
     ben.write(TEXT, Buffer.from(text)),
     ben.write(REFERRING_TEXT, encodeText({ text, re: typo.id })),
     ben.write(EDIT, encodeEdit({ text, message: typo.id })),
-    ben.write(LIST, encodeList({ text }, { look: 'poll', isSingle: true, options })),
+    ben.write(LIST, encodeList({ text }, { style: 'poll', isSingle: true, options })),
   ];
   const json = await textOf(jsonExportOf(sourceFor(log)));
   expect(json.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);

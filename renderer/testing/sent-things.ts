@@ -13,7 +13,7 @@ function rowsOf(said: readonly Said[]): readonly Row[] {
 }
 
 function listOf(
-  look: List['look'],
+  style: List['style'],
   options: readonly (readonly [label: string, seats: number, by: readonly number[]])[],
   isClosed = false,
 ): List {
@@ -23,7 +23,7 @@ function listOf(
     seats,
     by: by.map(keyOf),
   }));
-  return { look, isSingle: true, isClosed, options: numbered };
+  return { style, isSingle: true, isClosed, options: numbered };
 }
 
 /** An open poll, and a list with seats and a waiting list. */

@@ -261,7 +261,7 @@ export const MESSAGE_REQUESTS = {
   sendList: inGroup(
     {
       text,
-      look: v.picklist(LIST_STYLES),
+      style: v.picklist(LIST_STYLES),
       isSingle: v.boolean(),
       options: listOf(v.strictObject(newOption), OPTIONS_MAX),
       topic: v.optional(topic),

@@ -42,7 +42,7 @@ export interface NewOption {
 
 /** A list as its author writes it, without the question. */
 export interface NewList {
-  readonly look: ListStyle;
+  readonly style: ListStyle;
   /** Each member can pick only one option. */
   readonly isSingle: boolean;
   readonly options: readonly NewOption[];
@@ -98,8 +98,8 @@ export function listOptionProblem({ label, seats }: NewOption): string | null {
   return isTooLong ? `an option has at most ${LABEL_BYTES_MAX} bytes` : null;
 }
 
-export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): void {
-  w.u8(LIST_STYLES.indexOf(look));
+export function writeList(w: ByteWriter, { isSingle, style, options }: NewList): void {
+  w.u8(LIST_STYLES.indexOf(style));
   w.u8(isSingle ? 1 : 0);
   w.u8(options.length);
   for (const option of options) writeOption(w, option);
@@ -107,13 +107,13 @@ export function writeList(w: ByteWriter, { isSingle, look, options }: NewList): 
 
 /** Reads a list, with no picks yet. */
 export function readList(r: ByteReader): List {
-  const [look, isSingle, count] = [LIST_STYLES[r.u8()], r.flag(), r.u8()];
-  if (look === undefined) r.fail('unknown look');
+  const [style, isSingle, count] = [LIST_STYLES[r.u8()], r.flag(), r.u8()];
+  if (style === undefined) r.fail('unknown style');
   if (count < 1 || count > OPTIONS_MAX) r.fail('wrong number of options');
   const options = Array.from({ length: r.count(count, 3) }, (_, i): ListOption => {
     return { number: i + 1, ...readOption(r), by: [] };
   });
-  return { look: look ?? 'list', isSingle, options, isClosed: false };
+  return { style: style ?? 'list', isSingle, options, isClosed: false };
 }
 
 function writeOption(w: ByteWriter, { label, seats }: NewOption): void {

@@ -22,10 +22,10 @@ export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): s
 }
 
 /** “2 of 4 seats”, “3 votes”: how many people are on an option. */
-export function describeCount({ look }: List, option: ListOption): string {
+export function describeCount({ style }: List, option: ListOption): string {
   const people = option.by.length;
   if (option.seats > 0) return t.lists.seats(seatedIn(option).length, option.seats);
-  return look === 'poll' ? t.lists.votes(people) : t.lists.people(people);
+  return style === 'poll' ? t.lists.votes(people) : t.lists.people(people);
 }
 
 /** A list's result as text, one line per option. `nameOf` returns a person's display name. */

@@ -14,14 +14,14 @@ import {
 const message = 'the list';
 
 /** Ann's list, with these seats for each option. */
-function listOf(seats: readonly number[], isSingle = false, look: List['look'] = 'list'): List {
+function listOf(seats: readonly number[], isSingle = false, style: List['style'] = 'list'): List {
   const options = seats.map((count, i) => ({
     number: i + 1,
     label: `option ${i + 1}`,
     seats: count,
     by: [],
   }));
-  return { look, isSingle, options, isClosed: false };
+  return { style, isSingle, options, isClosed: false };
 }
 
 /** `ben+1` picks option 1, and `ben-1` gives it back. `ann*3` adds option 3 with one seat. */

@@ -92,7 +92,7 @@ export function listNotificationFor(
     if (was === undefined) continue;
     const hasMovedUp = waitingListOf(was).includes(self) && seatedIn(option).includes(self);
     if (hasMovedUp) return { kind: 'seated', label: option.label };
-    if (now.look === 'queue' && was.by.indexOf(self) > 0 && option.by[0] === self) {
+    if (now.style === 'queue' && was.by.indexOf(self) > 0 && option.by[0] === self) {
       return { kind: 'next' };
     }
   }

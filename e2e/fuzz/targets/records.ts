@@ -162,7 +162,7 @@ function listsAndTopics(): readonly Uint8Array[] {
       LIST,
       encodeList(
         { text: 'Who drives, @Łucja and @all?', mentions },
-        { look: 'list', isSingle: true, options },
+        { style: 'list', isSingle: true, options },
       ),
     ),
     record(PICK, encodePick({ message, option: 2, isOn: true })),

@@ -72,7 +72,7 @@ function fileFields(file: Attachment | undefined): object | undefined {
 function listFields(list: List | undefined): object | undefined {
   if (list === undefined) return undefined;
   const options = list.options.map(({ label, number, seats }) => ({ number, label, seats }));
-  return { look: list.look, single: list.isSingle, options };
+  return { look: list.style, single: list.isSingle, options };
 }
 
 /** The fields of each kind of payload, as ../README.md documents them. */

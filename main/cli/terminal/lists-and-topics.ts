@@ -46,9 +46,9 @@ export class TerminalListsAndTopics {
 
   /** Runs a list or topic command; null for any other command. */
   runCommand(peer: Peer, name: string, argument: string): Promise<Lines> | null {
-    const look = name.slice(1);
-    if (Object.hasOwn(PRESETS, look))
-      return report(this.#sendList(peer, look as ListStyle, argument));
+    const style = name.slice(1);
+    if (Object.hasOwn(PRESETS, style))
+      return report(this.#sendList(peer, style as ListStyle, argument));
     if (ABOUT_MESSAGE.includes(name)) return this.#aboutMessage(peer, name, argument);
     return ABOUT_TOPIC.includes(name) ? this.#aboutTopic(peer, name, argument) : null;
   }
@@ -58,15 +58,15 @@ export class TerminalListsAndTopics {
     return resultLines(list, this.#nameOf).map((line) => `    ${printable(line)}`);
   }
 
-  #sendList({ messages }: Peer, look: ListStyle, argument: string): Promise<SendOutcome> {
-    const { hasLabels, isSingle, seats } = PRESETS[look];
+  #sendList({ messages }: Peer, style: ListStyle, argument: string): Promise<SendOutcome> {
+    const { hasLabels, isSingle, seats } = PRESETS[style];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
       : [argument, ''];
     if (labels.length === 0)
-      return badCommandAsync(`/${look} takes a question and options, with a | before each`);
+      return badCommandAsync(`/${style} takes a question and options, with a | before each`);
     const options = labels.map((typed) => optionIn(typed, seats));
-    return messages.sendList({ text, look, isSingle, options, topic: this.#topic });
+    return messages.sendList({ text, style, isSingle, options, topic: this.#topic });
   }
 
   async #aboutMessage(peer: Peer, name: string, argument: string): Promise<Lines> {

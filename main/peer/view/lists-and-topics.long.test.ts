@@ -63,7 +63,10 @@ class Author {
       { label: 'Car', seats: 1 },
       { label: 'Train', seats: 0 },
     ];
-    return this.writes(types.LIST, encodeList({ text }, { look: 'list', isSingle: true, options }));
+    return this.writes(
+      types.LIST,
+      encodeList({ text }, { style: 'list', isSingle: true, options }),
+    );
   }
 
   picks({ id: message }: Message, option = 1, isOn = true): Message {

@@ -40,7 +40,7 @@ function carRow(by: readonly PersonKey[], seats = 1): Row {
     id: 'list',
     author: ben,
     text: 'Who rides?',
-    list: { look: 'list', isSingle: true, isClosed: false, options },
+    list: { style: 'list', isSingle: true, isClosed: false, options },
   });
 }
 
@@ -84,7 +84,7 @@ test('/poll opens the form; Enter moves through the options, and submits in an e
   await userEvent.keyboard('{Enter}{Enter}');
   const options = ['Friday', 'Saturday'].map((label) => ({ label, seats: 0 }));
   expect(asked('sendList')).toEqual([
-    { group: 'here', text: 'When?', look: 'poll', isSingle: true, options },
+    { group: 'here', text: 'When?', style: 'poll', isSingle: true, options },
   ]);
 });
 
@@ -104,7 +104,7 @@ test('a list asks for the seats of each option, and checks them', async () => {
     { label: 'Saturday', seats: 4 },
   ];
   expect(asked('sendList')).toEqual([
-    { group: 'here', text: 'When?', look: 'list', isSingle: false, options },
+    { group: 'here', text: 'When?', style: 'list', isSingle: false, options },
   ]);
 });
 

@@ -43,7 +43,12 @@ export function ListCard(props: ListCardProps) {
   }
 
   return (
-    <div className="seats" role="group" aria-label={t.lists.looks[list.look]} data-look={list.look}>
+    <div
+      className="seats"
+      role="group"
+      aria-label={t.lists.styles[list.style]}
+      data-style={list.style}
+    >
       <ul>
         {list.options.map((one) => (
           <li key={one.number}>
@@ -59,8 +64,8 @@ export function ListCard(props: ListCardProps) {
   );
 }
 
-export function labelOf({ look }: List, { label }: ListOption): string {
-  return label === '' ? t.lists.take[look] : sanitizeLine(label);
+export function labelOf({ style }: List, { label }: ListOption): string {
+  return label === '' ? t.lists.take[style] : sanitizeLine(label);
 }
 
 function OptionButton(
@@ -90,7 +95,7 @@ function OptionButton(
       <span className="seat-count">{describeCount(list, option)}</span>{' '}
       {option.by.length > 0 && (
         <span className="seat-people">
-          <Avatars people={seatedIn(option)} isLine={list.look === 'queue'} />
+          <Avatars people={seatedIn(option)} isLine={list.style === 'queue'} />
           {line.length > 0 && <span className="seat-line"> {t.lists.inLine} </span>}
           <Avatars people={line} isLine />
         </span>
@@ -163,7 +168,7 @@ function Foot({ isTabbable, list, message: { author, id, content, settled } }: L
     <p className="seats-foot">
       <span>
         {!isOpen && <Lock size={12} aria-hidden />}
-        {t.lists.looks[list.look]}
+        {t.lists.styles[list.style]}
         {!isOpen && ` · ${t.lists.closed}`}
         {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
       </span>

@@ -26,7 +26,7 @@ export function parseListCommand(
   text: string,
 ): { readonly kind: ListStyle; readonly question: string } | null {
   const [, name, question = ''] = /^\/(\w+)\s+(.*)$/.exec(text) ?? [];
-  const kind = LIST_STYLES.find((look) => look === name?.toLowerCase());
+  const kind = LIST_STYLES.find((style) => style === name?.toLowerCase());
   return kind === undefined ? null : { kind, question };
 }
 

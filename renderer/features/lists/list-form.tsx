@@ -21,13 +21,13 @@ export function ListForm(props: {
   readonly question?: string;
   readonly onClose: () => void;
 }) {
-  const { kind: look, onClose, question = '' } = props;
-  const { hasLabels, ...preset } = PRESETS[look];
+  const { kind: style, onClose, question = '' } = props;
+  const { hasLabels, ...preset } = PRESETS[style];
   const { form } = t.lists;
   const { sendList } = useActions();
   const topic = useChat(({ conversation }) => conversation.topic);
   const blank = blankOption(preset.seats);
-  const draft = useListDraft(look, (kept) => ({
+  const draft = useListDraft(style, (kept) => ({
     options: hasLabels ? [blank, blank] : [blank],
     isSingle: preset.isSingle,
     ...kept,
@@ -48,7 +48,7 @@ export function ListForm(props: {
     if (!options.ok) return options.error;
     return sendList({
       text: text.trim(),
-      look,
+      style,
       isSingle,
       options: options.value,
       ...(topic !== undefined && { topic }),
@@ -56,15 +56,15 @@ export function ListForm(props: {
   }
 
   return (
-    <Form title={form.titles[look]} action={form.send} send={send} draft={draft} onClose={onClose}>
+    <Form title={form.titles[style]} action={form.send} send={send} draft={draft} onClose={onClose}>
       <Field
         label={form.question}
-        placeholder={form.examples[look]}
+        placeholder={form.examples[style]}
         value={text}
         onChange={(next) => draft.change({ question: next })}
       />
-      {hasLabels && <Options typed={typed} hasSeats={look !== 'poll'} onChange={change} />}
-      {look === 'task' && (
+      {hasLabels && <Options typed={typed} hasSeats={style !== 'poll'} onChange={change} />}
+      {style === 'task' && (
         <Field
           label={form.seats}
           hint={form.seatsHint}
@@ -117,7 +117,7 @@ export function OptionForm(props: {
       <Options
         typed={typed}
         before={props.list.options.length}
-        hasSeats={props.list.look !== 'poll' || props.list.options.some(({ seats }) => seats > 0)}
+        hasSeats={props.list.style !== 'poll' || props.list.options.some(({ seats }) => seats > 0)}
         onChange={(option) => draft.change({ options: [option] })}
       />
     </Form>

@@ -27,20 +27,20 @@ export function summarisePick(
 }
 
 /** Whether an earlier pick can take something from a later one: a seat, or a place in a queue. */
-export function dependsOnOrder({ look }: List, { seats }: ListOption): boolean {
-  return seats > 0 || look === 'queue';
+export function dependsOnOrder({ style }: List, { seats }: ListOption): boolean {
+  return seats > 0 || style === 'queue';
 }
 
-function describePlace(self: PersonKey, { look }: List, { by, seats }: ListOption): string {
+function describePlace(self: PersonKey, { style }: List, { by, seats }: ListOption): string {
   const place = by.indexOf(self) + 1;
   if (place === 0) return '';
-  if (seats === 0) return look === 'queue' ? t.lists.waits(place) : t.lists.picked;
+  if (seats === 0) return style === 'queue' ? t.lists.waits(place) : t.lists.picked;
   if (place > seats) return t.lists.waits(place - seats);
   return seats === 1 ? t.lists.yours : t.lists.seated;
 }
 
 /** “Task · free”, “Poll · 7 people”: a whole list in a few words. */
-export function describeList({ isClosed, look, options }: List): string {
+export function describeList({ isClosed, style, options }: List): string {
   const isLimited = options.every(({ seats }) => seats > 0);
   const sum = (count: (option: ListOption) => number): number =>
     options.reduce((all, option) => all + count(option), 0);
@@ -50,5 +50,5 @@ export function describeList({ isClosed, look, options }: List): string {
         sum(({ seats }) => seats),
       )
     : t.lists.people(new Set(options.flatMap(({ by }) => by)).size);
-  return [t.lists.looks[look], result, ...(isClosed ? [t.lists.closed] : [])].join(' · ');
+  return [t.lists.styles[style], result, ...(isClosed ? [t.lists.closed] : [])].join(' · ');
 }

@@ -8,7 +8,7 @@ export const together = {
   lists: {
     title: 'Listen',
     add: 'Umfrage, Liste oder Thema',
-    looks: { poll: 'Umfrage', task: 'Aufgabe', list: 'Liste', queue: 'Redeliste' },
+    styles: { poll: 'Umfrage', task: 'Aufgabe', list: 'Liste', queue: 'Redeliste' },
     take: { poll: 'Ja', task: 'Mache ich', list: 'Ich bin dabei', queue: 'Ich melde mich' },
     seats: (taken: number, seats: number) =>
       seats === 1

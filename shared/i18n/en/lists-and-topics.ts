@@ -9,7 +9,7 @@ export const together = {
   lists: {
     title: 'Lists',
     add: 'Poll, list or topic',
-    looks: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns' },
+    styles: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns' },
     /** The option of a task or a queue has no label of its own. */
     take: { poll: 'Yes', task: 'I’ll do it', list: 'Count me in', queue: 'Raise my hand' },
     seats: (taken: number, seats: number) =>

@@ -123,7 +123,10 @@ export function bodyOf(author: PeerKey, intent: Intent): Uint8Array {
     case 'list':
       return unsigned(
         LIST,
-        encodeList({ text: 'list' }, { look: 'list', isSingle: intent.isSingle, options: OPTIONS }),
+        encodeList(
+          { text: 'list' },
+          { style: 'list', isSingle: intent.isSingle, options: OPTIONS },
+        ),
       );
     case 'edit':
       return unsigned(EDIT, encodeEdit(intent));

@@ -79,16 +79,16 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
 }
 
 function sendList(
-  { look, options, single, text, topic }: v.InferOutput<typeof newList>,
+  { look: style, options, single, text, topic }: v.InferOutput<typeof newList>,
   { peer, correlationId }: JsonCommandContext,
 ): Promise<SendOutcome> {
-  const { hasLabels, isSingle, seats } = PRESETS[look];
+  const { hasLabels, isSingle, seats } = PRESETS[style];
   const given = (options ?? (hasLabels ? [] : [''])).map((one) =>
     typeof one === 'string'
       ? { label: one, seats }
       : { label: one.label, seats: one.seats ?? seats },
   );
-  const list = { look, isSingle: single ?? isSingle, options: given };
+  const list = { style, isSingle: single ?? isSingle, options: given };
   return peer.messages.sendList(
     { ...list, text, topic: topic === undefined ? topic : topicRefOf(peer, topic) },
     correlationId,

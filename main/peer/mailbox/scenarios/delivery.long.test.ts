@@ -45,7 +45,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
     list: valueOf(
       await messages.sendList({
         text: 'Boat?',
-        look: 'poll',
+        style: 'poll',
         isSingle: true,
         options: [{ label: 'Yes', seats: 0 }],
       }),

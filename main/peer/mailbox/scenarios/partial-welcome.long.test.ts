@@ -31,7 +31,7 @@ async function pinned(peer: Peer, text: string): Promise<string> {
 
 function poll(peer: Peer, text: string): Promise<string> {
   const options = ['soup', 'rice'].map((label) => ({ label, seats: 0 }));
-  return finalAt(peer, peer.messages.sendList({ text, look: 'poll', isSingle: true, options }));
+  return finalAt(peer, peer.messages.sendList({ text, style: 'poll', isSingle: true, options }));
 }
 
 async function bury(peer: Peer): Promise<void> {

@@ -8,7 +8,7 @@ import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.t
 const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));
 
 function newList(peer: Peer): Promise<MessageId> {
-  const list = { text: 'Who brings what?', look: 'list', isSingle: false, options } as const;
+  const list = { text: 'Who brings what?', style: 'list', isSingle: false, options } as const;
   return finalAt(peer, peer.messages.sendList(list));
 }
 

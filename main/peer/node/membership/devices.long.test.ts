@@ -84,7 +84,7 @@ test('either device edits, deletes and picks for the person, and a later member 
   const options = [{ label: 'car', seats: 2 }];
   const list = await finalAt(
     phone.peer,
-    laptop.peer.messages.sendList({ text: 'Who?', look: 'list', isSingle: true, options }),
+    laptop.peer.messages.sendList({ text: 'Who?', style: 'list', isSingle: true, options }),
   );
   await finalAt(
     laptop.peer,

@@ -25,7 +25,7 @@ test('a peer starts with its detached messages: names apply, and a list among th
     LIST,
     encodeList(
       { text: 'When?' },
-      { look: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
+      { style: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
     ),
   );
   const file = new DetachedFile({ folder: ada.data, log: SILENT });
