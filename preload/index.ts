@@ -28,7 +28,7 @@ const bridge = {
 };
 
 const inspectorBridge: InspectorBridge = {
-  look: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.look) as Promise<InspectorView>,
+  getView: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.getView) as Promise<InspectorView>,
   act: (act) => ipcRenderer.invoke(INSPECTOR_CHANNELS.act, act) as Promise<void>,
   save: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.save) as Promise<void>,
   open: () => ipcRenderer.invoke(INSPECTOR_CHANNELS.open) as Promise<void>,

@@ -67,8 +67,8 @@ test('reads the title, site name and picture of a page', async () => {
       <meta content="The site" property="og:site_name"><meta property="og:image" content="p.png">`,
     '/p.png': PICTURE,
   });
-  const look = await fetchLinkPreview('https://a.example/x?y=1#part', ways);
-  expect(look).toEqual({ title: 'Tom & Jerry in colour', site: 'The site', picture: PICTURE });
+  const preview = await fetchLinkPreview('https://a.example/x?y=1#part', ways);
+  expect(preview).toEqual({ title: 'Tom & Jerry in colour', site: 'The site', picture: PICTURE });
   expect(connected).toEqual([
     { address: PUBLIC, name: 'a.example' },
     { address: PUBLIC, name: 'a.example' },
@@ -179,11 +179,11 @@ test('falls back on the other IP family when an address does not answer', async 
         ? ways.connect(place, signal)
         : Promise.reject(new Error('EHOSTUNREACH')),
   });
-  const look = await fetchLinkPreview(
+  const preview = await fetchLinkPreview(
     'https://b.example/',
     connectTo((address) => address === PUBLIC),
   );
-  expect(look).toMatchObject({ title: 'B' });
+  expect(preview).toMatchObject({ title: 'B' });
   expect(
     await fetchLinkPreview(
       'https://b.example/',

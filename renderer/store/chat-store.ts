@@ -283,13 +283,13 @@ function whenState(
   predicate: (state: ChatState) => boolean,
 ): Promise<void> {
   return new Promise<void>((resolve) => {
-    const look = (state: ChatState): void => {
+    const check = (state: ChatState): void => {
       if (!predicate(state)) return;
       stop();
       resolve();
     };
-    const stop = store.subscribe(look);
-    look(store.getState());
+    const stop = store.subscribe(check);
+    check(store.getState());
   });
 }
 

@@ -58,7 +58,7 @@ export interface InspectorView {
 
 /** What the preload exposes as `window.lockstepInspector`. */
 export interface InspectorBridge {
-  readonly look: () => Promise<InspectorView>;
+  readonly getView: () => Promise<InspectorView>;
   readonly act: (act: LabAction) => Promise<void>;
   /** Saves the trace through a save dialog, as a recording that the playground can also open. */
   readonly save: () => Promise<void>;
@@ -70,7 +70,7 @@ export interface InspectorBridge {
 }
 
 export const INSPECTOR_CHANNELS = {
-  look: 'sight-look',
+  getView: 'sight-look',
   act: 'sight-act',
   save: 'sight-save',
   open: 'sight-open',

@@ -43,7 +43,7 @@ const chainHash = cheapChainHash(32);
 /** What the Byzantine peer knows when it fabricates a frame. */
 interface Knowledge {
   readonly self: Member;
-  readonly look: Inspection;
+  readonly inspection: Inspection;
   readonly isVoter: boolean;
   /** The ids of all other peers. */
   readonly ids: readonly PeerId[];
@@ -142,7 +142,7 @@ export class ByzantinePeer {
 function isBeyondLimits(
   message: ProtocolMessage,
   to: PeerId,
-  { finalAt, isVoter, look, self }: Knowledge,
+  { finalAt, isVoter, inspection, self }: Knowledge,
 ): boolean {
   // The holder of an old invite is not trusted, so it may send anything.
   if (!isVoter) return false;
@@ -151,11 +151,14 @@ function isBeyondLimits(
       return true;
     case 'ack':
       // Acknowledging final entries is harmless, except to a replaced leader that may have other entries there.
-      return message.seq > look.commitIndex || compareEpochs(message.epoch, look.last.epoch) < 0;
+      return (
+        message.seq > inspection.commitIndex ||
+        compareEpochs(message.epoch, inspection.last.epoch) < 0
+      );
     case 'entries':
       return (
-        message.commitIndex > look.commitIndex ||
-        !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(look, entry))
+        message.commitIndex > inspection.commitIndex ||
+        !message.entries.every((entry) => entry.seq <= finalAt(to) || isIn(inspection, entry))
       );
     case 'accept':
       return message.epoch.leader === self.id;
@@ -163,7 +166,8 @@ function isBeyondLimits(
       const leads = message.established && message.leader === self.id;
       return (
         leads ||
-        (message.commitIndex > look.commitIndex && look.entryAt(message.commitIndex) !== undefined)
+        (message.commitIndex > inspection.commitIndex &&
+          inspection.entryAt(message.commitIndex) !== undefined)
       );
     }
     default:
@@ -171,8 +175,8 @@ function isBeyondLimits(
   }
 }
 
-function isIn(look: Inspection, { seq, hash }: Entry): boolean {
-  const own = look.entryAt(seq);
+function isIn(inspection: Inspection, { seq, hash }: Entry): boolean {
+  const own = inspection.entryAt(seq);
   return own !== undefined && bytesEqual(own.hash, hash);
 }
 
@@ -274,7 +278,7 @@ class FieldFuzzer {
   }
 
   epoch(): Epoch {
-    const { promised, last } = this.knowledge.look;
+    const { promised, last } = this.knowledge.inspection;
     const { random } = this;
     const question = this.#question;
     const isAsked = question?.kind === 'prepare' || question?.kind === 'accept';
@@ -286,10 +290,10 @@ class FieldFuzzer {
   }
 
   seq(): Seq {
-    const { look } = this.knowledge;
+    const { inspection } = this.knowledge;
     const { random } = this;
     // Occasionally end or diverge anywhere within the final entries.
-    const from = random.pick([look.commitIndex, look.last.seq]);
+    const from = random.pick([inspection.commitIndex, inspection.last.seq]);
     if (random.chance(0.05)) return random.below(from + 1);
     return Math.max(0, from + random.pick(random.chance(0.1) ? FAR : NEAR));
   }
@@ -310,7 +314,7 @@ class FieldFuzzer {
   }
 
   hash(seq: Seq): Uint8Array {
-    const own = this.knowledge.look.entryAt(seq)?.hash;
+    const own = this.knowledge.inspection.entryAt(seq)?.hash;
     return own !== undefined && this.random.chance(0.6)
       ? own
       : Uint8Array.from({ length: 32 }, () => this.random.below(256));
@@ -323,22 +327,22 @@ class FieldFuzzer {
 
   position(): Position {
     const seq = this.seq();
-    const own = this.knowledge.look.entryAt(seq)?.epoch;
+    const own = this.knowledge.inspection.entryAt(seq)?.epoch;
     return { seq, epoch: own !== undefined && this.random.chance(0.7) ? own : this.epoch() };
   }
 
   member(): Member {
     const { random } = this;
-    const { self, look } = this.knowledge;
-    const known = look.lists.at(-1)?.voters ?? [];
+    const { self, inspection } = this.knowledge;
+    const known = inspection.lists.at(-1)?.voters ?? [];
     const { key } = random.pick([self, ...known]);
     const other = random.pick([self, ...known]);
     return random.chance(0.5) ? { ...other, id: this.id() } : { ...other, key };
   }
 
   voters(): readonly Member[] {
-    const { self, look } = this.knowledge;
-    const list = this.some([...(look.lists.at(-1)?.voters ?? []), this.member()]);
+    const { self, inspection } = this.knowledge;
+    const list = this.some([...(inspection.lists.at(-1)?.voters ?? []), this.member()]);
     const byId = new Map((list.length === 0 ? [self] : list).map((each) => [each.id, each]));
     return [...byId.values()].sort((a, b) => a.id - b.id);
   }
@@ -353,11 +357,11 @@ class FieldFuzzer {
   }
 
   messageId(): MessageId {
-    const { look } = this.knowledge;
+    const { inspection } = this.knowledge;
     const { random } = this;
-    const own = look.entryAt(look.last.seq - random.below(5))?.id;
+    const own = inspection.entryAt(inspection.last.seq - random.below(5))?.id;
     const invented = this.#newId();
-    const [first = invented, second = invented] = look.pending;
+    const [first = invented, second = invented] = inspection.pending;
     return random.pick([own ?? invented, first, second, invented]);
   }
 
@@ -368,9 +372,9 @@ class FieldFuzzer {
   /** Another author's message unchanged, or an own message with arbitrary content. */
   message(): Message {
     const { random } = this;
-    const { self, look } = this.knowledge;
+    const { self, inspection } = this.knowledge;
     const id = this.messageId();
-    const seen = look.pendingMessage(id) ?? this.#messageInLog(id);
+    const seen = inspection.pendingMessage(id) ?? this.#messageInLog(id);
     if (seen !== undefined && random.chance(0.7)) return seen;
     return {
       id: this.#newId(),
@@ -382,9 +386,9 @@ class FieldFuzzer {
   }
 
   #messageInLog(id: MessageId): Message | undefined {
-    const { look } = this.knowledge;
-    for (let seq = look.last.seq; seq > look.last.seq - 5; seq--) {
-      const entry = look.entryAt(seq);
+    const { inspection } = this.knowledge;
+    for (let seq = inspection.last.seq; seq > inspection.last.seq - 5; seq--) {
+      const entry = inspection.entryAt(seq);
       if (entry?.kind === 'message' && entry.id === id) return messageOf(entry);
     }
     return undefined;
@@ -396,20 +400,20 @@ class FieldFuzzer {
 
   /** Entries from this peer's log followed by forged ones, with a valid hash chain. */
   batch(): { readonly prev: Position; readonly entries: readonly Entry[] } {
-    const { look } = this.knowledge;
+    const { inspection } = this.knowledge;
     const { random } = this;
     const question = this.#question;
-    const from = question?.kind === 'fetch' ? question.after.seq : look.last.seq;
+    const from = question?.kind === 'fetch' ? question.after.seq : inspection.last.seq;
     // Possibly start before the requested position, so that the rest would overwrite existing entries.
     const earlier = question?.kind === 'fetch' && random.chance(0.5) ? 0 : random.below(6);
-    const before = look.entryAt(Math.max(1, from - earlier));
+    const before = inspection.entryAt(Math.max(1, from - earlier));
     if (before === undefined) return { prev: this.position(), entries: [] };
     const entries: Entry[] = [];
     let previous = before;
     const most = earlier > 0 ? earlier : 3;
     for (let count = random.below(most + 1); count > 0; count--) {
-      const own = look.entryAt(previous.seq + 1);
-      const isTrue = own !== undefined && previous === look.entryAt(previous.seq);
+      const own = inspection.entryAt(previous.seq + 1);
+      const isTrue = own !== undefined && previous === inspection.entryAt(previous.seq);
       previous = isTrue && random.chance(0.7) ? own : this.#entryAfter(previous);
       entries.push(previous);
     }

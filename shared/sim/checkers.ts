@@ -379,33 +379,37 @@ export class Checkers {
   }
 
   /** Checks the invariants that must hold after every event. */
-  afterEvent(host: Host, look: Inspection): void {
-    if (compareEpochs(look.promised, host.promised) < 0) {
+  afterEvent(host: Host, inspection: Inspection): void {
+    if (compareEpochs(inspection.promised, host.promised) < 0) {
       violated('promise', `the promise of host ${host.name} went down`);
     }
-    host.promised = look.promised;
-    if (look.commitIndex !== host.delivered) {
-      violated('mark', `host ${host.name}: mark ${look.commitIndex}, delivered ${host.delivered}`);
+    host.promised = inspection.promised;
+    if (inspection.commitIndex !== host.delivered) {
+      violated(
+        'mark',
+        `host ${host.name}: mark ${inspection.commitIndex}, delivered ${host.delivered}`,
+      );
     }
-    const delivered = look.entryAt(look.commitIndex);
-    const canonical = this.canonical[look.commitIndex - 1];
+    const delivered = inspection.entryAt(inspection.commitIndex);
+    const canonical = this.canonical[inspection.commitIndex - 1];
     const differs = delivered !== undefined && canonical !== undefined && delivered !== canonical;
     if (differs && host.folder !== 'spoilt') {
       if (!isSame(delivered, canonical)) {
         violated('same-history', `host ${host.name} no longer holds what it delivered`);
       }
     }
-    if (look.leading !== null && look.leading !== host.led) this.#onLeading(host, look.leading);
-    host.led = look.leading;
+    if (inspection.leading !== null && inspection.leading !== host.led)
+      this.#onLeading(host, inspection.leading);
+    host.led = inspection.leading;
   }
 
   /**
    * V5: within a run, messages and positions map one to one. V1: the leader assigns no position while the author's
    * previous message is pending without one, or with a later one.
    */
-  onProvisional(host: Host, { id, after }: Message, look: Inspection): void {
-    const { role } = look;
-    const n = look.pendingPlace(id);
+  onProvisional(host: Host, { id, after }: Message, inspection: Inspection): void {
+    const { role } = inspection;
+    const n = inspection.pendingPlace(id);
     if (n === null || !('run' in role)) return;
     const { run: of } = role;
     // A Byzantine leader may give each follower a different order.
@@ -423,7 +427,10 @@ export class Checkers {
     run.ids.set(n, id);
     run.places.set(id, n);
     if (role.kind !== 'leading-provisionally' || after === null) return;
-    if (look.pendingMessage(after) !== undefined && (look.pendingPlace(after) ?? Infinity) > n) {
+    if (
+      inspection.pendingMessage(after) !== undefined &&
+      (inspection.pendingPlace(after) ?? Infinity) > n
+    ) {
       violated('provisional-order', `${id} has a place before an earlier message of its author`);
     }
   }

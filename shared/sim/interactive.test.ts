@@ -28,10 +28,10 @@ test('a message survives the crash of the leader that was ordering it', () => {
   const picture = new TraceTimeline();
   const play = playStory(picture.see);
   expect(play.broken).toBeNull();
-  const looks = picture.lanes.map((lane) => snapshotAt(lane, 5_000));
+  const snapshots = picture.lanes.map((lane) => snapshotAt(lane, 5_000));
   expect(verdictAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
   expect(verdictAt(picture, 5_000)).toMatchObject({ final: 1, open: 0, broken: null });
-  expect(looks.map((look) => look?.log.final)).toEqual([5, 5, 5]);
+  expect(snapshots.map((snapshot) => snapshot?.log.final)).toEqual([5, 5, 5]);
 });
 
 test('a dropped frame is the only one that does not arrive', () => {

@@ -469,18 +469,19 @@ export abstract class SimCluster {
     host.wakeAt = ready.wakeAt;
     if (host.replica !== replica) return;
     const leading = host.led;
-    const look = replica.inspect();
-    this.checkers.afterEvent(host, look);
+    const inspection = replica.inspect();
+    this.checkers.afterEvent(host, inspection);
     // Entries truncated in this turn were still in the log when their successors got a position.
     const hasCut = ready.write?.ops.some(({ kind }) => kind === 'cut') === true;
     for (const event of hasCut ? [] : ready.events) {
-      if (event.kind === 'provisional') this.checkers.onProvisional(host, event.message, look);
+      if (event.kind === 'provisional')
+        this.checkers.onProvisional(host, event.message, inspection);
     }
-    const broken = host.watch?.check(look) ?? null;
+    const broken = host.watch?.check(inspection) ?? null;
     if (broken !== null) violated('invariant', `host ${host.name}: ${broken}`);
     if (host.led !== null && leading === null) this.coverage.leaders++;
     this.scheduleTick(host);
-    this.afterTurn(host, ready, look);
+    this.afterTurn(host, ready, inspection);
     if (host.replica === replica) this.#tellLearners(host);
   }
 

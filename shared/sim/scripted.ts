@@ -239,8 +239,8 @@ export class ScriptedCluster extends SimCluster {
     super.give(host, input);
   }
 
-  protected override afterTurn(host: Host, ready: Ready, look: Inspection): void {
-    this.transcript.onTurn(host.id, ready, look);
+  protected override afterTurn(host: Host, ready: Ready, inspection: Inspection): void {
+    this.transcript.onTurn(host.id, ready, inspection);
   }
 
   protected override onEvent(host: Host, event: CoreEvent): void {

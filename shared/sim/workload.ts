@@ -156,11 +156,11 @@ export class Workload implements OperationSource {
     const ids = others.map(({ id }) => id);
     const finalAt = (id: PeerId): Seq =>
       Math.min(...others.flatMap((other) => (other.id === id ? [other.delivered] : [])));
-    const knowledge = { self, look: replica.inspect(), ids, isVoter, finalAt };
+    const knowledge = { self, inspection: replica.inspect(), ids, isVoter, finalAt };
     const linked = others.filter(({ id }) => links.has(id));
     if (linked.length > 0 && random.chance(REFUSALS)) {
       const reason = liar.nextRefusal(random, knowledge);
-      if (random.chance(0.5)) return this.#fork(host, linked, knowledge.look.commitIndex);
+      if (random.chance(0.5)) return this.#fork(host, linked, knowledge.inspection.commitIndex);
       return { kind: 'refuse', host: index, to: random.pick(linked).id, reason };
     }
     const { to, frame } = liar.nextFrame(random, knowledge);

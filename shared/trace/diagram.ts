@@ -20,7 +20,7 @@ export interface Lane {
   readonly name: string;
   /** The peer reports its own events. Other lanes are inferred from what traced peers observe. */
   readonly isWatched: boolean;
-  readonly looks: readonly PeerSnapshot[];
+  readonly snapshots: readonly PeerSnapshot[];
   readonly spans: readonly ActivitySpan[];
   /** The peer's failure detector samples, oldest first. */
   readonly hearings: readonly HealthSample[];

@@ -87,7 +87,7 @@ export class JourneyTracker {
   }
 
   #seeStored(peer: PeerId, at: number): void {
-    const snapshot = this.#diagram.lane(peer)?.looks.at(-1);
+    const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
     if (snapshot === undefined) return;
     for (const { id, steps } of this.#open.values()) {
       const isAuthor = steps[0]?.kind === 'written' && steps[0].peer === peer;
@@ -101,7 +101,7 @@ export class JourneyTracker {
 
   /** A partitioned peer's log may hold a different entry at the same number. */
   #seeFinal(peer: PeerId, upTo: Seq, at: number): void {
-    const snapshot = this.#diagram.lane(peer)?.looks.at(-1);
+    const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
     for (const { id, seq } of this.#open.values()) {
       if (snapshot === undefined || seq === null || seq > upTo || !isLoggedAt(snapshot, seq, id))
         continue;

@@ -252,8 +252,8 @@ export class Narrator {
 
   /** All of a peer's messages, numbered or pending. */
   #heldBy(peer: PeerId): readonly TracedMessage[] {
-    const look = this.#picture.lane(peer)?.looks.at(-1);
-    return look === undefined ? [] : wordsIn(look);
+    const snapshot = this.#picture.lane(peer)?.snapshots.at(-1);
+    return snapshot === undefined ? [] : wordsIn(snapshot);
   }
 
   #unsaved(peer: PeerId, before: PeerSnapshot | undefined): readonly string[] {

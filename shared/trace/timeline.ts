@@ -28,7 +28,7 @@ interface OpenFrame extends TracedFrame {
 
 interface OpenLane extends Lane {
   isWatched: boolean;
-  readonly looks: PeerSnapshot[];
+  readonly snapshots: PeerSnapshot[];
   readonly spans: ActivitySpan[];
   readonly hearings: HealthSample[];
 }
@@ -68,7 +68,7 @@ export class TraceTimeline implements DiagramData {
     this.version += 1;
     this.until = event.at;
     if (event.kind === 'begins' || event.kind === 'seems') this.#addLane(event);
-    const before = 'peer' in event ? this.lane(event.peer)?.looks.at(-1) : undefined;
+    const before = 'peer' in event ? this.lane(event.peer)?.snapshots.at(-1) : undefined;
     switch (event.kind) {
       case 'sent':
         this.#seeSent(event);
@@ -98,7 +98,7 @@ export class TraceTimeline implements DiagramData {
         change(
           lane as OpenLane,
           event.at,
-          snapshotChanges(event, lane.looks.at(-1) ?? EMPTY_PEER_SNAPSHOT),
+          snapshotChanges(event, lane.snapshots.at(-1) ?? EMPTY_PEER_SNAPSHOT),
         );
       }
     }
@@ -133,7 +133,15 @@ export class TraceTimeline implements DiagramData {
       known.isWatched = isWatched;
       return;
     }
-    const lane: OpenLane = { id: peer, key, name, isWatched, looks: [], spans: [], hearings: [] };
+    const lane: OpenLane = {
+      id: peer,
+      key,
+      name,
+      isWatched,
+      snapshots: [],
+      spans: [],
+      hearings: [],
+    };
     const lanes = this.lanes as Lane[];
     lanes.splice(
       partitionPoint(lanes, ({ id }) => id > peer),
@@ -189,7 +197,7 @@ export class TraceTimeline implements DiagramData {
       case 'coordinator': {
         isNews('leads', at);
         // A freshly started peer has no followers, and a receiver with an established leader ignores it.
-        const receiver = this.lane(to)?.looks.at(-1)?.status;
+        const receiver = this.lane(to)?.snapshots.at(-1)?.status;
         return !content.established && receiver?.established === true;
       }
       case 'accept': {
@@ -221,12 +229,12 @@ function note(times: readonly number[], at: number): void {
 }
 
 /** Records a changed snapshot, valid from `at` on. */
-function change({ looks, spans }: OpenLane, at: number, changes: Partial<PeerSnapshot>): void {
+function change({ snapshots, spans }: OpenLane, at: number, changes: Partial<PeerSnapshot>): void {
   if (Object.keys(changes).length === 0) return;
-  const before = looks.at(-1);
+  const before = snapshots.at(-1);
   const snapshot: PeerSnapshot = { ...(before ?? EMPTY_PEER_SNAPSHOT), ...changes, at };
-  if (before?.at === at) looks.pop();
-  looks.push(snapshot);
+  if (before?.at === at) snapshots.pop();
+  snapshots.push(snapshot);
   if (spans.at(-1)?.from === at) spans.pop();
   const { doing, side } = snapshot;
   const last = spans.at(-1);
@@ -234,8 +242,8 @@ function change({ looks, spans }: OpenLane, at: number, changes: Partial<PeerSna
 }
 
 /** A peer's snapshot at this time; undefined before its first. */
-export function snapshotAt({ looks }: Lane, at: number): PeerSnapshot | undefined {
-  return looks[partitionPoint(looks, (snapshot) => snapshot.at > at) - 1];
+export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | undefined {
+  return snapshots[partitionPoint(snapshots, (snapshot) => snapshot.at > at) - 1];
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */

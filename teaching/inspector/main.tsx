@@ -16,7 +16,7 @@ import { InspectorSession } from './live.ts';
 
 const { lockstepInspector } = window as { readonly lockstepInspector?: InspectorBridge };
 const bridge = must(lockstepInspector, 'the bridge to the main process');
-const view = await bridge.look();
+const view = await bridge.getView();
 setTeachingLanguage(view.language);
 const live = new InspectorSession(view.kind === 'recording');
 live.see(view.facts);

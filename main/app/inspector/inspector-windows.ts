@@ -157,7 +157,7 @@ function openInspectorWindow(
     if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
   });
   const { ipc } = window.webContents;
-  ipc.handle(INSPECTOR_CHANNELS.look, (): InspectorView => {
+  ipc.handle(INSPECTOR_CHANNELS.getView, (): InspectorView => {
     // Windows has no way to pause a process.
     const canPause = process.platform !== 'win32';
     return { ...content.view, canPause, language, facts: facts.all, message };

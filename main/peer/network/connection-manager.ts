@@ -130,7 +130,7 @@ class ConnectionManager implements Connections {
       secret: () => options.secret(),
       credentials: (knock) => options.credentials(knock),
       greeted: (connection, hello) => this.#greeted(connection, hello),
-      proven: (connection) => void this.#look(connection),
+      proven: (connection) => void this.#authorise(connection),
       welcomed: (connection) => this.#welcomed(connection),
       bytes: ({ hello }) => {
         if (hello !== null) options.handlers.bytes(hello.id);
@@ -386,7 +386,7 @@ class ConnectionManager implements Connections {
    * Checks that an authenticated peer belongs to the group. Only then does this side reveal its identity, so a refused
    * peer learns nothing but the reason.
    */
-  async #look(connection: Connection): Promise<void> {
+  async #authorise(connection: Connection): Promise<void> {
     const arrival = this.#arrivalOf(connection);
     if (arrival === null) return;
     const objection = await this.#options.authorise(arrival);

@@ -130,13 +130,13 @@ export class History {
 
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. */
   pending(): PendingMessage[] {
-    const look = this.#deps.core.replica?.inspect();
-    if (look === undefined) return [];
-    const found = uncommittedOf(look);
+    const inspection = this.#deps.core.replica?.inspect();
+    if (inspection === undefined) return [];
+    const found = uncommittedOf(inspection);
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found.map((each) => this.describe(each, look.pendingPlace(each.id))),
+      ...found.map((each) => this.describe(each, inspection.pendingPlace(each.id))),
       ...detached.map((each) => this.describeDetached(each)),
     ];
   }

@@ -87,15 +87,15 @@ class DhtTransport {
   /** Reports whether this peer is announced, and announces it again while it is not. */
   #watch(server: Server, dht: HyperDHT, owner: TransportOwner): void {
     let wasFound: boolean | null = null;
-    const look = (): void => {
+    const poll = (): void => {
       if (this.#isClosing) return;
       const isFound = server.relayAddresses.length > 0 && dht.online;
       if (isFound !== wasFound) owner.found(isFound);
       wasFound = isFound;
       if (!isFound) server.refresh();
-      this.#watching = setTimeout(look, DHT_POLL_MS);
+      this.#watching = setTimeout(poll, DHT_POLL_MS);
     };
-    look();
+    poll();
   }
 
   #accept(stream: Stream, owner: TransportOwner): void {

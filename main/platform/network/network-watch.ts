@@ -9,24 +9,24 @@ import { SharedTimer } from '../../peer/network/shared-timer.ts';
 type Listener = (hosts: readonly string[]) => void;
 
 const listeners = new Set<Listener>();
-const looks = new SharedTimer(NETWORK_POLL_MS);
-let stopLooking = (): void => undefined;
+const pollTimer = new SharedTimer(NETWORK_POLL_MS);
+let stopPolling = (): void => undefined;
 let hosts: readonly string[] = [];
 
 /** Calls `listener` with this machine's addresses whenever they change. Returns a function that unsubscribes. */
 export function watchNetwork(listener: Listener): () => void {
   if (listeners.size === 0) {
     hosts = machineHosts();
-    stopLooking = looks.add(look);
+    stopPolling = pollTimer.add(poll);
   }
   listeners.add(listener);
   return () => {
     listeners.delete(listener);
-    if (listeners.size === 0) stopLooking();
+    if (listeners.size === 0) stopPolling();
   };
 }
 
-function look(): void {
+function poll(): void {
   const now = machineHosts();
   // Going offline is not reported: the same network may be back in a moment.
   if (now.length === 0 || now.join() === hosts.join()) return;

@@ -24,8 +24,8 @@ const CACHE_KIB = 2_048;
 export const LOCK_WAIT_MS = 1_500;
 
 /** Scans of a WAL that seems corrupt, and the pause between them, milliseconds. */
-const WAL_LOOKS = 3;
-const WAL_LOOK_MS = 50;
+const WAL_SCANS = 3;
+const WAL_SCAN_PAUSE_MS = 50;
 
 /** `walBefore`: the WAL's earlier state, if the caller has opened and closed the database since, which deletes the WAL. */
 export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, PeerError> {
@@ -74,8 +74,8 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
  */
 export function lastingWalDamage(file: string): string | null {
   const damage = walDamage(file);
-  for (let look = 1; damage !== null && look < WAL_LOOKS; look++) {
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_LOOK_MS);
+  for (let scan = 1; damage !== null && scan < WAL_SCANS; scan++) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAL_SCAN_PAUSE_MS);
     if (walDamage(file) !== damage) return null;
   }
   return damage;

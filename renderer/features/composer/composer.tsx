@@ -182,9 +182,9 @@ function Field(props: {
       value={compose.text}
       onChange={({ target }) => {
         compose.change(target.value);
-        completion.look(target.selectionStart);
+        completion.onCursorChange(target.selectionStart);
       }}
-      onSelect={({ currentTarget }) => completion.look(currentTarget.selectionStart)}
+      onSelect={({ currentTarget }) => completion.onCursorChange(currentTarget.selectionStart)}
       onKeyDown={onKeyDown}
       onPaste={onPaste}
     />

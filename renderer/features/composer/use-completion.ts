@@ -74,7 +74,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     choose,
     takeKey,
     /** Call when the cursor or the text changes. */
-    look: (now: number): void => {
+    onCursorChange: (now: number): void => {
       setCursor(now);
       setAt(null);
       if (now <= (done ?? -1)) setDone(null);

@@ -49,13 +49,13 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
 
   async function ask(of: string): Promise<void> {
     setLast({ address: of, asked: { kind: 'asking' } });
-    const look = await getLinkPreview({ url: of });
+    const fetched = await getLinkPreview({ url: of });
     const asked: Asked =
-      look === null
+      fetched === null
         ? { kind: 'none' }
         : {
             kind: 'ready',
-            preview: { ...look, address: of, picture: await thumbnailOf(look.picture) },
+            preview: { ...fetched, address: of, picture: await thumbnailOf(fetched.picture) },
           };
     if (!mounted.current) return;
     // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.

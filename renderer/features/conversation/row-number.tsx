@@ -14,8 +14,8 @@ const SIGNS = {
 } satisfies Record<DeliveryTick, unknown>;
 
 export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
-  const { Sign, ...look } = SIGNS[tick];
-  return <Sign className="tick" data-tick={tick} {...look} aria-hidden />;
+  const { Sign, ...iconProps } = SIGNS[tick];
+  return <Sign className="tick" data-tick={tick} {...iconProps} aria-hidden />;
 }
 
 export function RowNumber(props: {

@@ -44,19 +44,19 @@ export function FormatBar(props: {
   const bar = useRef<HTMLDivElement>(null);
   const [isShown, setIsShown] = useState(false);
   useEffect(() => {
-    const look = (event?: Event): void => {
+    const update = (event?: Event): void => {
       const input = field.current;
       const focused =
         event?.type === 'focusout' ? (event as FocusEvent).relatedTarget : document.activeElement;
       const isHere = focused === input || bar.current?.contains(focused as Node | null) === true;
       setIsShown(input !== null && isHere && input.selectionStart !== input.selectionEnd);
     };
-    look();
+    update();
     // Captured: browsers differ in whether an input's selection events bubble.
     const events = ['selectionchange', 'select', 'focusin', 'focusout'];
-    for (const name of events) document.addEventListener(name, look, true);
+    for (const name of events) document.addEventListener(name, update, true);
     return () => {
-      for (const name of events) document.removeEventListener(name, look, true);
+      for (const name of events) document.removeEventListener(name, update, true);
     };
   }, [field, text]);
   if (!isShown) return null;

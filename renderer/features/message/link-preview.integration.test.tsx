@@ -18,7 +18,7 @@ async function open(linkPreviews = true) {
     app: appView({ settings: settings({ linkPreviews }) }),
     snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
   });
-  const sites = new Map<string, (look: LinkPreviewData | null) => void>();
+  const sites = new Map<string, (preview: LinkPreviewData | null) => void>();
   const getLinkPreview = ({ url }: { readonly url: string }): Promise<LinkPreviewData | null> =>
     new Promise((resolve) => {
       sites.set(url, resolve);

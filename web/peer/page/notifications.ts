@@ -112,14 +112,16 @@ export class PageNotifications {
 
   #refreshState(): void {
     this.#queue = this.#queue.then(async () => {
-      const [state, target] = await this.#look().catch(() => ['only-while-open', null] as const);
+      const [state, target] = await this.#currentState().catch(
+        () => ['only-while-open', null] as const,
+      );
       useNotificationState.setState(state, true);
       const isAllowed = state === 'on' || state === 'only-while-open';
       this.#worker.tell({ kind: 'push-target', target, page: PAGE, isAllowed });
     });
   }
 
-  async #look(): Promise<readonly [NotificationState, PushTarget | null]> {
+  async #currentState(): Promise<readonly [NotificationState, PushTarget | null]> {
     const before = stored();
     if (Notification.permission === 'denied') return ['blocked', null];
     if (Notification.permission !== 'granted' || before === null) return ['unasked', null];
@@ -146,19 +148,19 @@ async function hide(tag: GroupRef): Promise<void> {
 
 /** Calls `select` for the target of a tapped notification: it is in the page's address, or the service worker names it. */
 export function onNotificationTap(select: (target: TapTarget) => void): void {
-  const look = (): void => {
+  const selectFromHash = (): void => {
     const target = tapTargetIn(location.hash);
     if (target === null) return;
     history.replaceState(history.state, '', location.pathname + location.search);
     select(target);
   };
-  look();
-  addEventListener('hashchange', look);
+  selectFromHash();
+  addEventListener('hashchange', selectFromHash);
   // A navigation to a fragment first fires `popstate`, which the back stack would take for the back gesture.
   addEventListener('popstate', (event) => {
     if (tapTargetIn(location.hash) === null) return;
     event.stopImmediatePropagation();
-    look();
+    selectFromHash();
     syncHistory();
   });
   if (!CAN_NOTIFY) return;

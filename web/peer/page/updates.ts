@@ -12,13 +12,13 @@ export class PageUpdates {
       .catch(() => null);
     if (registration === null) return;
     this.#registration = registration;
-    const look = (): void => {
+    const checkWaiting = (): void => {
       // The first build waits for no other.
       if (registration.waiting !== null && registration.active !== null) onReady();
-      registration.installing?.addEventListener('statechange', look, { once: true });
+      registration.installing?.addEventListener('statechange', checkWaiting, { once: true });
     };
-    look();
-    registration.addEventListener('updatefound', look);
+    checkWaiting();
+    registration.addEventListener('updatefound', checkWaiting);
     // Completes the cache after the first load, and whenever the page returns, since a download may have failed.
     const complete = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));

@@ -39,13 +39,13 @@ export class PingTracker {
         this.#probes = this.#probes.filter((each) => each.settle !== settle);
         resolve(isAnswered ? performance.now() - askedAt : null);
       };
-      const look = (): void => {
+      const checkSilence = (): void => {
         const silentMs = performance.now() - Math.max(askedAt, lastReadAt());
         if (silentMs >= limitMs) settle(false);
-        else timer = setTimeout(look, limitMs - silentMs);
+        else timer = setTimeout(checkSilence, limitMs - silentMs);
       };
       this.#probes = [...this.#probes, { question, settle }];
-      look();
+      checkSilence();
     });
   }
 

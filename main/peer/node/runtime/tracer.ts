@@ -50,22 +50,29 @@ export class Tracer {
   /** Emits a snapshot of the current state. */
   begin(replica: Replica): void {
     this.#replica = replica;
-    const look = replica.inspect();
+    const inspection = replica.inspect();
     const log: Entry[] = [];
-    const first = Math.max(look.tailFrom, Math.min(look.commitIndex + 1, look.last.seq - LOG_MAX));
-    for (let seq = first; seq <= look.last.seq; seq++) {
-      const entry = look.entryAt(seq);
+    const first = Math.max(
+      inspection.tailFrom,
+      Math.min(inspection.commitIndex + 1, inspection.last.seq - LOG_MAX),
+    );
+    for (let seq = first; seq <= inspection.last.seq; seq++) {
+      const entry = inspection.entryAt(seq);
       if (entry !== undefined) log.push(entry);
     }
     const pending: Message[] = [];
-    for (const id of look.pending) {
-      const message = look.pendingMessage(id);
+    for (const id of inspection.pending) {
+      const message = inspection.pendingMessage(id);
       if (message !== undefined) pending.push(message);
     }
     const self = this.#watched.self();
     const [at, peer] = [monotonicNow(), self.id];
     const status = replica.status();
-    const beginning = traceStart(self, { log, commitIndex: look.commitIndex, pending }, readText);
+    const beginning = traceStart(
+      self,
+      { log, commitIndex: inspection.commitIndex, pending },
+      readText,
+    );
     this.#watched.onTrace([
       { at, peer, ...beginning },
       ...this.#memberList(status, { at, peer }),
