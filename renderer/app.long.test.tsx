@@ -400,7 +400,9 @@ describe('the conversation', () => {
     const fake = show({ snapshot: conversation() });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'hello{Shift>}{Enter}{/Shift}world{Enter}');
-    expect(asked(fake, 'sendMessage')).toEqual([{ group: 'here', text: 'hello\nworld', re: null }]);
+    expect(asked(fake, 'sendMessage')).toEqual([
+      { group: 'here', text: 'hello\nworld', replyTo: null },
+    ]);
     expect((composer as HTMLTextAreaElement).value).toBe('');
     const row = (await screen.findByText(/world/)).closest('article');
     expect(row?.dataset['state']).toBe('pending');

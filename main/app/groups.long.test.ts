@@ -874,7 +874,11 @@ describe('an open group', () => {
       settle = resolve;
     });
     const ref = await openGroup();
-    const sending = windowSession.composer.sendMessage({ group: ref, text: 'hello', re: null });
+    const sending = windowSession.composer.sendMessage({
+      group: ref,
+      text: 'hello',
+      replyTo: null,
+    });
     windowSession.composer.saveDraft({ group: ref, text: '' });
     store.flush();
     expect(openSettingsStore(root, log).draft(ref)).toBe('hello');

@@ -142,7 +142,7 @@ function createActions(
       void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
     sendMessage: (args) =>
-      requests.sendMessage({ ...args, ...topicFor(store.getState(), args.re) }),
+      requests.sendMessage({ ...args, ...topicFor(store.getState(), args.replyTo) }),
     saveListDraft: (key, typed) => {
       const listDrafts = new Map(store.getState().listDrafts);
       if (typed === null) listDrafts.delete(key);

@@ -35,8 +35,12 @@ export function topicsHere({ app }: ChatState): TopicUnreadState {
 }
 
 /** The topic for a new message: the visible topic, or else that of the message being replied to. */
-export function topicFor(state: ChatState, re: MessageId | null): { readonly topic?: TopicId } {
-  const answered = re === null ? undefined : topicById(state, messageById(state, re)?.topic);
+export function topicFor(
+  state: ChatState,
+  replyTo: MessageId | null,
+): { readonly topic?: TopicId } {
+  const answered =
+    replyTo === null ? undefined : topicById(state, messageById(state, replyTo)?.topic);
   const topic =
     state.conversation.topic ?? (answered?.isClosed === false ? answered.id : undefined);
   return topic === undefined ? {} : { topic };

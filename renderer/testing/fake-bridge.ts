@@ -128,9 +128,9 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     tell({ kind: 'app-changed', payload: app });
   }
 
-  function send(text: string, re: MessageId | null): Result<MessageId, PeerError> {
+  function send(text: string, replyTo: MessageId | null): Result<MessageId, PeerError> {
     if (answers.refusal !== null) return { ok: false, error: answers.refusal };
-    const payload = { kind: 'text', text, ...(re !== null && { re }) } as const;
+    const payload = { kind: 'text', text, ...(replyTo !== null && { re: replyTo }) } as const;
     emit('message-accepted', waitingMessage(text, { payload }));
     return ok('message');
   }
@@ -178,7 +178,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     chooseRelays: () => answers.relayChoice,
     chooseFileServers: () => answers.relayChoice,
     readInvite: () => answers.invite,
-    sendMessage: ({ re, text }) => send(text, re),
+    sendMessage: ({ replyTo, text }) => send(text, replyTo),
     loadRows: ({ from, limit }) => load(from, limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),

@@ -70,7 +70,7 @@ export interface InspectorBridge {
 }
 
 export const INSPECTOR_CHANNELS = {
-  getView: 'sight-look',
+  getView: 'sight-view',
   act: 'sight-act',
   save: 'sight-save',
   open: 'sight-open',

@@ -385,13 +385,13 @@ export const FILE_REQUESTS = {
   addToFile: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
   /** Discards the import. */
   dropFile: inGroup({}, done),
-  /** Sends a message with the imported file, as a reply to `re` unless that is null. */
+  /** Sends a message with the imported file, as a reply to `replyTo` unless that is null. */
   sendFile: inGroup(
     {
       ...fileMetadataFields,
       reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
       text,
-      re: v.nullable(message),
+      replyTo: v.nullable(message),
       topic: v.optional(topic),
     },
     outcome<MessageId>,
@@ -416,9 +416,9 @@ export const FILE_REQUESTS = {
 
 /** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
 export const COMPOSER_REQUESTS = {
-  /** Sends a text, as a reply to `re` unless that is null. */
+  /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendMessage: inGroup(
-    { text, re: v.nullable(message), topic: v.optional(topic) },
+    { text, replyTo: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */

@@ -145,7 +145,7 @@ test("rejects commands about unknown messages, and changes to other members' mes
     ['react', { message: idOf(2), emoji: '👍', isOn: true }, undefined],
     refused(5, none),
     refused(6, none),
-    ['send', 'Yes', 7, { re: idOf(9) }],
+    ['send', 'Yes', 7, { replyTo: idOf(9) }],
     ['send', 'and then', 8, {}],
     'quit',
   ]);

@@ -66,8 +66,8 @@ export class SlashCommands {
     '/history': (_, argument) => this.#history(argument),
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
-    '/reply': onMessage((messages, re, text) =>
-      messages.sendMessage(text, { re, topic: this.#lists.topic }),
+    '/reply': onMessage((messages, replyTo, text) =>
+      messages.sendMessage(text, { replyTo, topic: this.#lists.topic }),
     ),
     '/react': onMessage((messages, message, emoji) =>
       messages.react({ message, emoji, isOn: true }),

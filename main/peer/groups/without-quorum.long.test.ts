@@ -53,7 +53,7 @@ async function leftAlone() {
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
-  await finalAt(node, node.messages.sendMessage('Which quince?', { re: message }));
+  await finalAt(node, node.messages.sendMessage('Which quince?', { replyTo: message }));
   const found = async (query: string): Promise<readonly string[]> => {
     const { hits } = await ada.queries.search({ query, before: null, limit: 10 });
     return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));

@@ -97,7 +97,7 @@ export function Composer({ hint }: { readonly hint: string }) {
       {isRecording && (
         <VoiceRecorder
           isHeld={recording === 'held'}
-          re={draftTarget?.kind === 'reply' ? draftTarget.message : null}
+          replyTo={draftTarget?.kind === 'reply' ? draftTarget.message : null}
           onEnd={() => setRecording(null)}
         />
       )}

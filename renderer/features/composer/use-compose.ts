@@ -89,8 +89,8 @@ function useEdit() {
   };
 }
 
-/** State of a new message, which replies to `re` unless that is null. It is sent with the draft's attachments. */
-function useDraft(re: MessageId | null, hasFiles: boolean) {
+/** State of a new message, which replies to `replyTo` unless that is null. It is sent with the draft's attachments. */
+function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendMessage } = useActions();
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
@@ -118,20 +118,20 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
   }
 
   async function submitFiles(text: string): Promise<void> {
-    const unsent = await sendFiles({ text: storedText(text), re }).then(withoutSpoilerMarks);
+    const unsent = await sendFiles({ text: storedText(text), replyTo }).then(withoutSpoilerMarks);
     // The user has switched to another group or topic, so the text returns to the stored draft.
     if (unsent !== '' && !mounted.current && group !== null)
       void returnToDraft({ group, text: unsent, topic });
     if (unsent === '' || !mounted.current) return;
     restore(unsent);
-    if (re !== null) setDraftTarget({ kind: 'reply', message: re });
+    if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
     sends.current += 1;
     const key = sends.current;
     setSubmitted((others) => [...others, { key, text: sent }]);
-    const outcome = await sendMessage({ text: storedText(sent), re });
+    const outcome = await sendMessage({ text: storedText(sent), replyTo });
     if (outcome.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: outcome.value, preview });
@@ -141,7 +141,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
     if (outcome.ok || !mounted.current) return;
     setError(outcome.error.message);
     restore(sent);
-    if (re !== null) setDraftTarget({ kind: 'reply', message: re });
+    if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
   }
 
   return {
@@ -154,7 +154,7 @@ function useDraft(re: MessageId | null, hasFiles: boolean) {
       // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
-      if (re !== null) setDraftTarget(null);
+      if (replyTo !== null) setDraftTarget(null);
     },
   };
 }

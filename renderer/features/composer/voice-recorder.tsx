@@ -37,7 +37,7 @@ interface VoiceRecorderProps {
   /** The mouse button is still down on the microphone button. */
   readonly isHeld: boolean;
   /** The message being replied to. */
-  readonly re: MessageId | null;
+  readonly replyTo: MessageId | null;
   readonly onEnd: () => void;
 }
 
@@ -85,10 +85,10 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
 /** What to do with a recording when it ends. */
 type Outcome =
   | { readonly kind: 'kept' | 'discarded' }
-  | { readonly kind: 'sent'; readonly re: MessageId | null };
+  | { readonly kind: 'sent'; readonly replyTo: MessageId | null };
 
 /** Records while mounted. A recording that is neither sent nor discarded is attached to its topic's draft. */
-function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
+function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
   const actions = useActions();
   const group = useChat(({ app }) => app.selected) ?? '';
   const topic = useChat(({ conversation }) => conversation.topic);
@@ -107,7 +107,8 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
       if (!ended.ok || ended.value === null) return;
       const recorded = { group, topic, ...ended.value };
       const chosen = outcome.current;
-      if (chosen.kind === 'sent') void actions.sendRecording({ ...recorded, re: chosen.re });
+      if (chosen.kind === 'sent')
+        void actions.sendRecording({ ...recorded, replyTo: chosen.replyTo });
       else if (chosen.kind === 'kept') actions.keepRecording(recorded);
       else actions.setDiscardedRecording(recorded);
     });
@@ -126,8 +127,8 @@ function useRecording({ isHeld, onEnd, re }: VoiceRecorderProps) {
     recording.current?.stop();
   };
   const send = (): void => {
-    finish({ kind: 'sent', re });
-    if (re !== null) actions.setDraftTarget(null);
+    finish({ kind: 'sent', replyTo });
+    if (replyTo !== null) actions.setDraftTarget(null);
   };
   useSendOnRelease(isHeld, send);
   return {

@@ -55,7 +55,7 @@ export interface VoiceRecording extends DraftScope {
 interface Caption {
   readonly text: string;
   /** The message being replied to. */
-  readonly re: MessageId | null;
+  readonly replyTo: MessageId | null;
   /** All of the files go into this topic. */
   readonly topic?: TopicId;
 }
@@ -74,7 +74,7 @@ export interface DraftAttachmentActions {
   /** Resolves when all draft attachments are persisted. */
   readonly untilFilesStored: () => Promise<void>;
   /** Sends a recording as a message of its own. */
-  readonly sendRecording: (recorded: VoiceRecording & Pick<Caption, 're'>) => Promise<void>;
+  readonly sendRecording: (recorded: VoiceRecording & Pick<Caption, 'replyTo'>) => Promise<void>;
   /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
   readonly sendAlone: (file: File) => Promise<void>;
   /** Removes an attachment, even during its upload. */
@@ -221,8 +221,11 @@ export class DraftAttachments {
     return recorded;
   }
 
-  async #sendRecording({ re, ...recorded }: VoiceRecording & Pick<Caption, 're'>): Promise<void> {
-    await this.#enqueueUpload(recorded, [this.#keepRecording(recorded)], { text: '', re });
+  async #sendRecording({
+    replyTo,
+    ...recorded
+  }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> {
+    await this.#enqueueUpload(recorded, [this.#keepRecording(recorded)], { text: '', replyTo });
   }
 
   async #sendAlone(file: File): Promise<void> {
@@ -231,7 +234,7 @@ export class DraftAttachments {
     const scope = draftScopeIn(state, state.app.selected);
     const attached = this.#attach(scope, file, this.#probe(file));
     this.#add([attached]);
-    await this.#enqueueUpload(scope, [attached], { text: '', re: null });
+    await this.#enqueueUpload(scope, [attached], { text: '', replyTo: null });
   }
 
   #keepUnchanged(isUnchanged: boolean): void {
@@ -273,7 +276,7 @@ export class DraftAttachments {
     for (const { id } of files) this.#put(id, { taken: 0, caption: words.text });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
-    const where = isDraftShown(state, scope) ? topicFor(state, words.re) : topic && { topic };
+    const where = isDraftShown(state, scope) ? topicFor(state, words.replyTo) : topic && { topic };
     const isMailed = hasMailbox(state, group);
     const sent = this.#uploadQueue.then(() =>
       this.#sendAll(group, files, { ...words, ...where }, isMailed),
@@ -337,7 +340,7 @@ export class DraftAttachments {
       }
       this.#detach(file.id);
       if (left.text !== '') for (const { id } of files) this.#put(id, { caption: '' });
-      left = { ...words, text: '', re: null };
+      left = { ...words, text: '', replyTo: null };
     }
     if (left.text === '') return '';
     const outcome = await this.#requests.sendMessage({ group, ...left });

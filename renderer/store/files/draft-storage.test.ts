@@ -30,7 +30,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
 
   const stored = { ...(before('keepDraftFile')[0] as StoredDraftFile), isWhole: false };
   const asked = await open({ getDraftFiles: async () => [stored] });
-  expect(await chat.actions.sendFiles({ text: 'Look', re: null })).toBe('Look');
+  expect(await chat.actions.sendFiles({ text: 'Look', replyTo: null })).toBe('Look');
   expect(chat.store.getState().notice?.message).toBe(t.files.unreadable('trip.bin'));
   expect(asked('beginFile')).toEqual([]);
   chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
@@ -40,7 +40,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
 test('the caption of an unfinished upload returns to the draft when the app quits', async () => {
   const asked = await open({ beginFile: () => new Promise(() => undefined) });
   chat.actions.attachFiles([new File(['pegs'], 'list.txt')]);
-  void chat.actions.sendFiles({ text: 'For the tent', re: null });
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
   window.dispatchEvent(new Event('pagehide'));
   expect(asked('returnToDraft')).toEqual([{ group: 'here', text: 'For the tent' }]);
 });
@@ -56,7 +56,7 @@ test('a quit waits for the files that are being sent, and for no others', async 
   };
   chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
   expect(await untilQuit()).toBe(0);
-  void chat.actions.sendFiles({ text: '', re: null });
+  void chat.actions.sendFiles({ text: '', replyTo: null });
   const sentAtQuit = untilQuit();
   begun.resolve();
   expect(await sentAtQuit).toBe(2);

@@ -35,7 +35,7 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.enqueueText(text, correlationId, { re, topic });
+    peer.messages.enqueueText(text, correlationId, { replyTo: re, topic });
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';
@@ -43,7 +43,14 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   // The warning has no `ref`: programs treat the first event with their `ref` as the reply.
   const onWarning = (message: string): void =>
     events.reply('warning', { code: 'LOCATION_KEPT', file, message }, undefined);
-  const options = { text, isUnchanged: unchanged === true, isStrict: strict, onWarning, re, topic };
+  const options = {
+    text,
+    isUnchanged: unchanged === true,
+    isStrict: strict,
+    onWarning,
+    replyTo: re,
+    topic,
+  };
   reportRejection(sendFileAt(peer, file, options, correlationId), context);
   return null;
 }

@@ -195,7 +195,7 @@ test.each([
     const { files } = app.group(to).open!;
     valueOf(await files.beginFile({ size: 3 }));
     valueOf(await files.addToFile({ bytes: Uint8Array.of(1, 2, 3) }));
-    valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, re: null }));
+    valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));
   }
   await ada.start();
   await untilChatting(ada, ben, ['file of Ada', 'file of Ben', 'from Ada', 'from Ben']);

@@ -108,12 +108,17 @@ test('a refused text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await windowSession.composer.sendMessage({ group, text: 'in the topic', re: null, topic: TRIP });
+  await windowSession.composer.sendMessage({
+    group,
+    text: 'in the topic',
+    replyTo: null,
+    topic: TRIP,
+  });
   await draftIn(null);
   await windowSession.composer.sendMessage({
     group,
     text: 'an answer',
-    re: reply.message,
+    replyTo: reply.message,
     topic: TRIP,
   });
   expect(await draftIn(null)).toEqual(['an answer', null]);

@@ -52,7 +52,7 @@ export class GroupFiles implements FileHandlers {
   }
 
   sendFile({
-    re,
+    replyTo,
     reduced,
     text,
     topic,
@@ -66,7 +66,7 @@ export class GroupFiles implements FileHandlers {
       const file = { ...attachment, size, digest: await fileImport.end() };
       const { messages } = await this.#peer.whenRunning();
       return localised(
-        await messages.sendFile(file, { text, re: re ?? undefined, reduced, topic }),
+        await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),
       );
     });
   }

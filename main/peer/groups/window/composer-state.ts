@@ -39,14 +39,14 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   async sendMessage({
     group: ref,
-    re,
+    replyTo,
     text,
     topic,
   }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
     const open = this.#options.manager.get(ref)?.open ?? null;
     if (open === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
     const sent = open.run(({ messages }) =>
-      messages.sendMessage(text, { re: re ?? undefined, topic }),
+      messages.sendMessage(text, { replyTo: replyTo ?? undefined, topic }),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
     const isInTopic = this.#options.store.group(ref)?.topic !== undefined;
@@ -91,7 +91,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     if (group?.phase.kind !== 'open') return;
     const key = earlyKeyOf(group);
     for (const { kind, text } of store.early(key))
-      if (kind === 'queued') void this.sendMessage({ group: ref, text, re: null });
+      if (kind === 'queued') void this.sendMessage({ group: ref, text, replyTo: null });
     store.saveEarly(
       key,
       store.early(key).filter(({ kind }) => kind === 'greeting'),

@@ -75,7 +75,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
       .flatMap(({ payload }) => (payload.kind === 'text' && payload.file ? [payload.file] : []));
     expect(Uint8Array.from(photo.thumbnail)).toEqual(THUMBNAIL);
     valueOf(await topics.openTopic({ name: 'Food' }));
-    valueOf(await messages.sendMessage('fine', { re: text }));
+    valueOf(await messages.sendMessage('fine', { replyTo: text }));
   });
   await visit(0, async ({ messages, topics }) => {
     valueOf(await messages.editMessage({ message: text, text: 'at ten' }));

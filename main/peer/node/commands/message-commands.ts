@@ -81,7 +81,7 @@ export interface MessageCommandsDeps {
 
 export interface MessageContext {
   /** The message that this one replies to. */
-  readonly re?: MessageId | undefined;
+  readonly replyTo?: MessageId | undefined;
   readonly topic?: TopicRef | undefined;
 }
 
@@ -109,15 +109,15 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** Answered by an `accepted` or an `error` event with `correlationId`. `@name` mentions are resolved against the current names. */
-  enqueueText(text: string, correlationId: unknown, { re, topic }: MessageContext = {}): void {
-    const checked = this.#enqueueFilingFor(this.#encodeText(text, re), topic);
+  enqueueText(text: string, correlationId: unknown, { replyTo, topic }: MessageContext = {}): void {
+    const checked = this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic);
     if (checked.ok) this.#deps.outbox.enqueue(checked.value, { correlationId, settle: null });
     else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, correlationId });
   }
 
   /** Like {@link enqueueText}, but resolves once the message is durable, or with the refusal. */
-  sendMessage(text: string, { re, topic }: MessageContext = {}): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, re), topic));
+  sendMessage(text: string, { replyTo, topic }: MessageContext = {}): Promise<SendOutcome> {
+    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic));
   }
 
   /** Sends a list; the text is its question. */
@@ -163,7 +163,7 @@ export class MessageCommands implements MessageHandlers {
 
   #encodeFile(
     file: Attachment,
-    { withoutMentions = false, re, reduced, text }: FileCaption,
+    { withoutMentions = false, replyTo, reduced, text }: FileCaption,
   ): Content {
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
@@ -171,7 +171,11 @@ export class MessageCommands implements MessageHandlers {
     if (!isValidThumbnail(file.thumbnail)) return badCommand('a thumbnail is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
       return badCommand('a reduced picture is a small WebP copy of a picture');
-    const content = encodeFile({ ...checked.value, file, ...(re !== undefined && { re }) });
+    const content = encodeFile({
+      ...checked.value,
+      file,
+      ...(replyTo !== undefined && { re: replyTo }),
+    });
     return withinSizeLimit(FILE, content, 'a file');
   }
 
@@ -266,13 +270,13 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** A text without a reply or mentions uses the shorter record type. */
-  #encodeText(text: string, re?: MessageId): Content {
+  #encodeText(text: string, replyTo?: MessageId): Content {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    if (re === undefined && checked.value.mentions === undefined) {
+    if (replyTo === undefined && checked.value.mentions === undefined) {
       return ok({ type: TEXT, content: encodeUtf8(text) });
     }
-    const content = encodeText({ ...checked.value, ...(re !== undefined && { re }) });
+    const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { re: replyTo }) });
     return ok({ type: REFERRING_TEXT, content });
   }
 
