@@ -9,7 +9,7 @@ const FIRST_LOAD_BYTES_MAX = 1_500_000;
 
 test('a name and one tap lead to the first message by mailbox, and the page then opens offline', async () => {
   const { ada, relays, site, url } = await groupOnSite(launcher);
-  await ada.messages.sendMessage('Who brings bread?');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
   // The first load ends where the page asks the service worker for the remaining files.

@@ -43,7 +43,7 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   const service = await MockPushService.start();
   const { ada, origin, url } = await groupWithMailbox();
   const { peer: eve } = await startPeer(9, { invite: await linkOf(ada), learner: true });
-  await finalAt(ada, eve.messages.sendMessage('Hello'));
+  await finalAt(ada, eve.messages.sendText({ text: 'Hello' }));
   await eve.close();
   const phone = await Phone.open(launcher, 'about:blank');
   const { page } = phone.app;
@@ -69,11 +69,11 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
     document.hasFocus = () => false;
     dispatchEvent(new Event('blur'));
   });
-  await ada.messages.sendMessage('Still there?');
+  await ada.messages.sendText({ text: 'Still there?' });
   await expect.poll(() => page.evaluate('String(window.shown)')).toContain('Still there?');
 
   await page.goto('about:blank');
-  await ada.messages.sendMessage('Who brings bread?');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
   const isBread = ({ text }: { text: string }) => text.includes('Who brings bread?');
   await expect.poll(() => service.received.some(isBread)).toBe(true);
   const { endpoint, text } = service.received.find(isBread) ?? { text: '' };

@@ -44,7 +44,7 @@ async function confirm(old: AppDriver, fresh: AppDriver, name: string): Promise<
 /** Ada's app in a group of Ben's. */
 async function choir() {
   const { peer: ben } = await startPeer(1, { name: 'Ben', groupName: 'Choir' });
-  await ben.messages.sendMessage('Rehearsal at eight');
+  await ben.messages.sendText({ text: 'Rehearsal at eight' });
   const old = await launcher.open();
   await joinWifi(old, '192.0.2.7');
   await old.openStartForm(t.start.invite.door, t.invitation.label);

@@ -207,7 +207,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   onTestFinished(() => pages.close());
   const found = async (groupName: string, text: string) => {
     const { peer } = await startPeer(1, { name: 'Ben', groupName, pages: pages.attach });
-    await finalAt(peer, peer.messages.sendMessage(text));
+    await finalAt(peer, peer.messages.sendText({ text }));
     return { peer, url: `${origin}/#${await linkOf(peer)}` };
   };
   const choir = await found('Choir', 'The key to the hall is under the mat');
@@ -267,7 +267,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await phone.tap(savedLines(app).getByText('under the mat'));
   await expect.poll(() => isInView(conversation.getByText('under the mat'))).toBe(true);
   await phone.tap(button(app, t.groups.title));
-  await choir.peer.messages.sendMessage('Rehearsal at eight');
+  await choir.peer.messages.sendText({ text: 'Rehearsal at eight' });
   await expect.poll(() => order(app)).toEqual(['Choir', 'Lake']);
   expect(app.complaints).toEqual([]);
 });

@@ -20,7 +20,7 @@ test('a tap shows the message in its topic, on a closed page and on an open one'
   const { page } = app;
   const group = await page.evaluate<string>('lockstep.getApp({}).then((app) => app.selected)');
   const send = async (text: string, context = {}): Promise<string> =>
-    (await ada.messages.sendMessage(text, context)).value;
+    (await ada.messages.sendText({ text, ...context })).value;
   const addressOf = (message: string): string => `${site.url}/app/${groupFragment(group, message)}`;
   const expectShown = async (message: string): Promise<void> => {
     await expect.poll(() => page.evaluate('window.sought')).toBe(message);

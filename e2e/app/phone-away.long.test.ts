@@ -15,7 +15,7 @@ import { Phone } from './phone.ts';
 test('with the laptop closed she writes, closes the page, and is notified when she is in', async () => {
   const service = await MockPushService.start();
   const { ada, restart, site, url } = await groupOnSite(launcher);
-  await ada.messages.sendMessage('Who brings bread?');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
   await ada.leave();
   const phone = await Phone.open(launcher, 'about:blank');
   const { page } = phone.app;
@@ -113,7 +113,7 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   const belowDivider = page.locator('.list-slot:has(.divider-fresh)');
   for (const text of ['Missed once', 'Missed twice']) {
     await phone.hide(true);
-    await ada.messages.sendMessage(text);
+    await ada.messages.sendText({ text });
     await phone.hide(false);
     await belowDivider.getByText(text).waitFor();
     // The title counts the message until it is seen.
@@ -165,7 +165,7 @@ test('a hidden page sends what it has, disconnects, and catches up when it is sh
   await phone.hide(true);
   await expect.poll(() => finalTexts(ada)).toEqual(['Back soon']);
   await expect.poll(() => ada.status().peers.filter(({ connected }) => connected)).toEqual([]);
-  await ada.messages.sendMessage('Take your time');
+  await ada.messages.sendText({ text: 'Take your time' });
   await phone.hide(false);
   await phone.say('Here I am');
   await expect.poll(() => finalTexts(ada)).toEqual(['Back soon', 'Take your time', 'Here I am']);

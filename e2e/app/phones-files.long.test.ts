@@ -182,7 +182,7 @@ test(
   PATIENT,
   async () => {
     const { ada, site, throttle, url } = await groupWithFileServers();
-    await ada.messages.sendMessage('Welcome');
+    await ada.messages.sendText({ text: 'Welcome' });
     const mia = await (WEBKIT_DRIVER === null ? joinInChromium : joinInWebKit)(url, 'Mia');
     await mia.close();
     const ben = await joinInChromium(invitationPageUrl(site.url, await linkOf(ada)), 'Ben');
@@ -195,8 +195,8 @@ test(
 
 test('a phone that joins by mail gets a history that no welcome could hold', PATIENT, async () => {
   const { ada, restart, url } = await groupWithFileServers();
-  for (let n = 0; n < 600; n++) void ada.messages.sendMessage(`${n} ${'la '.repeat(800)}`);
-  await finalAt(ada, ada.messages.sendMessage('The end'));
+  for (let n = 0; n < 600; n++) void ada.messages.sendText({ text: `${n} ${'la '.repeat(800)}` });
+  await finalAt(ada, ada.messages.sendText({ text: 'The end' }));
   const last = ada.status().commit;
   await quit(ada);
   const phone = await Phone.open(launcher, url);

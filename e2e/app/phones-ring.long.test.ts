@@ -88,7 +88,7 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   const { requests } = forwarder;
   const back = await restart();
   await expect.poll(() => back.status().members).toHaveLength(4);
-  await back.messages.sendMessage('@all cancelled');
+  await back.messages.sendText({ text: '@all cancelled' });
   const last = 'Ada: @all cancelled';
   await expect
     .poll(() => [ben, cleo, mia].map(({ rings }) => rings().at(-1)))

@@ -44,7 +44,7 @@ async function storeDetached(
 test('messages behind a gap stand below one line, and the user can write', async () => {
   const data = join(launcher.folder, 'ada');
   const ben = await startPeer(1, { name: 'Ben', groupName: 'Lake weekend' });
-  await finalAt(ben.peer, ben.peer.messages.sendMessage('Which day suits you?'));
+  await finalAt(ben.peer, ben.peer.messages.sendText({ text: 'Which day suits you?' }));
   const joining = await launcher.open({ data });
   await joining.joinByLink(await linkOf(ben.peer));
   await joining.page.getByLabel(t.start.name).fill('Ada');

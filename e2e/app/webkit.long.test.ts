@@ -76,7 +76,7 @@ function receivedFile(peer: Peer, media: Attachment['media']): Promise<Attachmen
 describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
   test('a phone joins by the QR code’s link on plain http, writes, reloads and sends a photo', async () => {
     const { ada, url } = await groupAtPageServer('plain.test');
-    await ada.messages.sendMessage('Good morning');
+    await ada.messages.sendText({ text: 'Good morning' });
     const phone = await WebKit.open(launcher, url);
     expect(await phone.evaluate(() => isSecureContext)).toBe(false);
     await phone.type(NAME, 'Ben');
@@ -104,7 +104,7 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
 
   test('a phone asks by mail, reloads before it is admitted, and sends a photo and a voice message', async () => {
     const { ada: away, restart, url } = await groupOnSite(launcher);
-    await away.messages.sendMessage('Who brings bread?');
+    await away.messages.sendText({ text: 'Who brings bread?' });
     await away.leave();
     const phone = await WebKit.open(launcher, url);
     await phone.type(NAME, 'Mia');

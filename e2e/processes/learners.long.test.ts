@@ -11,7 +11,7 @@ test.each(RELEASES)(
     const older = await group.startPeer(2, ['--invite', await linkOf(admin)], released(release));
     await until(() => expect(admin.status().lists).toEqual([[1, 2]]));
     const { peer: mia } = await startPeer(9, { invite: await older.invite(), learner: true });
-    await finalAt(mia, mia.messages.sendMessage('from a phone'));
+    await finalAt(mia, mia.messages.sendText({ text: 'from a phone' }));
     await until(() =>
       expect(admin.status().members.at(-1)).toMatchObject({ id: 9, learner: true }),
     );

@@ -81,7 +81,7 @@ test('the archive of a WhatsApp chat', async () => {
 
 test.each(STORAGE_KINDS)('the storage of a browser on $kind', async ({ host, kind }) => {
   const { ada, data, origin, url } = await groupAtPageServer(host);
-  await ada.messages.sendMessage('Who brings bread?');
+  await ada.messages.sendText({ text: 'Who brings bread?' });
   const phone = await Phone.open(launcher, url);
   await phone.join('Ben');
   await phone.say('I do.');

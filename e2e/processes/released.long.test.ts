@@ -111,7 +111,7 @@ test('the features record of a later version is invisible to users of an older a
     const record = await older.until('the record', () => older.final.find(isRecord));
     expect(record).toMatchObject({ kind: 'message', text: null });
     await sendAndCommitOnAll(older, 'hello');
-    await later.messages.sendMessage('good morning');
+    await later.messages.sendText({ text: 'good morning' });
     await older.until('the answer', () => older.texts().includes('good morning'));
     expect(older.texts()).toEqual(['hello', 'good morning']);
     // Without a quorum the older app would show a row for it.
@@ -141,7 +141,7 @@ test.each(RELEASES)('%s passes over a reduced picture, and over its deletion', a
   const ada = await world.person(2, 'Ada').startAndRead();
   await until(() => expect(ada.status().mailbox?.state).toBe('on'));
   const message = await sendPhoto(ada, 'the hut');
-  await finalAt(ada, ada.messages.sendMessage('look'));
+  await finalAt(ada, ada.messages.sendText({ text: 'look' }));
   const entries = await ada.history.entries(1, 100);
   const reduced = entries.find(({ body }) => body[0] === REDUCED_PICTURE);
   const older = await group.startPeer(1, ['--invite', await linkOf(ada)], {
@@ -152,6 +152,6 @@ test.each(RELEASES)('%s passes over a reduced picture, and over its deletion', a
   expect(older.final.find(({ seq }) => seq === reduced?.seq)).toMatchObject({ text: null });
   await finalAt(ada, ada.messages.deleteMessage({ message }));
   await until(async () => expect(await ada.history.isErased(reduced?.id ?? '')).toBe(true));
-  await ada.messages.sendMessage('gone');
+  await ada.messages.sendText({ text: 'gone' });
   await older.until('the later text', () => older.texts().includes('gone'));
 });

@@ -22,9 +22,9 @@ const THUMBNAIL = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA=='
 test('a running peer exports its pending messages as a closed one does, and sends no thumbnails', async () => {
   const other = await startPeer(2);
   const { data, peer } = await joinPeer(1, other.peer);
-  await finalAt(peer, peer.messages.sendMessage('numbered'));
+  await finalAt(peer, peer.messages.sendText({ text: 'numbered' }));
   await other.peer.close();
-  const message = valueOf(await peer.messages.sendMessage('at nine'));
+  const message = valueOf(await peer.messages.sendText({ text: 'at nine' }));
   valueOf(await peer.messages.editMessage({ message, text: 'at ten' }));
   const options = [{ label: 'Noon', seats: 0 }];
   valueOf(await peer.messages.sendList({ text: 'When?', style: 'poll', isSingle: true, options }));

@@ -90,14 +90,14 @@ function linesOf(bytes: Buffer): readonly string[] {
 function fakePeer(shown: JsonInterface): Peer {
   const author = keyOf(1);
   const id = entries[0]?.id ?? '';
-  const accept = (text: string, correlationId: unknown): void =>
+  const accept = ({ text }: { readonly text: string }, correlationId: unknown): void =>
     shown.show({
       kind: 'accepted',
       message: { id, author, payload: { kind: 'text', text }, sentAt: 0, n: null },
       correlationId,
     });
   const act = (_: string, correlationId: unknown): Promise<SendOutcome> => {
-    accept('', correlationId);
+    accept({ text: '' }, correlationId);
     return Promise.resolve(ok(id));
   };
   const peer = {

@@ -311,7 +311,7 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
   const peer: Peer = {
     messages: {
-      sendMessage: async () => ok(MESSAGE),
+      sendText: async () => ok(MESSAGE),
       sendFile: async () => ok(MESSAGE),
       sendList: async () => ok(MESSAGE),
       forwardText: async () => ok(MESSAGE),

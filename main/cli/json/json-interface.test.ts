@@ -108,7 +108,7 @@ test('a text is formatted only on request', async () => {
   const refused = { event: 'error', code: 'BAD_COMMAND', message: '"format" is true or false' };
   expect(told).toEqual([
     ...[text, asSpoiler('he')].flatMap((stored) => [
-      ['send', stored, undefined, {}],
+      ['send', { text: stored }, undefined],
       ['edit', { message, text: stored }, undefined],
     ]),
     ...[refused, refused],
@@ -145,8 +145,8 @@ test("rejects commands about unknown messages, and changes to other members' mes
     ['react', { message: idOf(2), emoji: '👍', isOn: true }, undefined],
     refused(5, none),
     refused(6, none),
-    ['send', 'Yes', 7, { replyTo: idOf(9) }],
-    ['send', 'and then', 8, {}],
+    ['send', { text: 'Yes', replyTo: idOf(9) }, 7],
+    ['send', { text: 'and then' }, 8],
     'quit',
   ]);
   expect(machine.settled()).toBeNull();

@@ -67,7 +67,7 @@ export class SlashCommands {
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
     '/reply': onMessage((messages, replyTo, text) =>
-      messages.sendMessage(text, { replyTo, topic: this.#lists.topic }),
+      messages.sendText({ text, replyTo, topic: this.#lists.topic }),
     ),
     '/react': onMessage((messages, message, emoji) =>
       messages.react({ message, emoji, isOn: true }),
@@ -103,7 +103,7 @@ export class SlashCommands {
     const peer = this.#session.peer();
     if (peer === null || line.trim() === '') return;
     if (!line.startsWith('/')) {
-      peer.messages.enqueueText(line, undefined, { topic: this.#lists.topic });
+      peer.messages.enqueueText({ text: line, topic: this.#lists.topic });
       return;
     }
     const [name = ''] = line.split(/\s+/, 1);

@@ -108,7 +108,7 @@ beforeEach(() => {
     status: () => status,
     decisionsFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
     messages: {
-      enqueueText: (text: string) => sent.push(text),
+      enqueueText: ({ text }: { readonly text: string }) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
       hideMessage: ({ isHidden, message }: Hiding) => act(`hide ${message} ${isHidden}`),
       nameSelf: ({ name }: { readonly name: string }) => act(`name ${name}`),

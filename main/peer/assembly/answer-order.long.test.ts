@@ -15,7 +15,7 @@ function adjustableClock(): (offsetMs: number) => void {
 }
 
 async function say(peer: Peer, text: string): Promise<MessageId> {
-  return valueOf(await peer.messages.sendMessage(text));
+  return valueOf(await peer.messages.sendText({ text }));
 }
 
 async function timeOf(peer: Peer, id: MessageId): Promise<number> {

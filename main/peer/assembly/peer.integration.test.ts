@@ -147,7 +147,7 @@ test('what the store has made durable is accepted, also when it fails right afte
       if (event.kind === 'closed') resolve();
       if (event.kind === 'status' && event.status.established && !sent) {
         sent = true;
-        peer?.messages.enqueueText('the last words', 7);
+        peer?.messages.enqueueText({ text: 'the last words' }, 7);
       }
     };
     void openPeer(options, onEvent).then((opened) => {
@@ -279,7 +279,7 @@ test('a message with a pending deletion can’t be edited', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
-  const said = await speech.sendMessage('The pin is 1234');
+  const said = await speech.sendText({ text: 'The pin is 1234' });
   const id = said.ok ? said.value : '';
   const deletion = speech.deleteMessage({ message: id });
   expect(await speech.editMessage({ message: id, text: 'The pin is 9876' })).toMatchObject({
@@ -295,7 +295,7 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   const opened = await openPeer(optionsOn({ folder }), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
-  expect(await speech.sendMessage('')).toMatchObject({ error: { code: 'BAD_COMMAND' } });
+  expect(await speech.sendText({ text: '' })).toMatchObject({ error: { code: 'BAD_COMMAND' } });
   await opened.value.leave('for-good');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
@@ -324,7 +324,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
   expect(await removed).toMatchObject({
     status: { leader: null, members: [{ removedBy: ada.value.status().key }, { id: 9 }] },
   });
-  expect(await eve.value.messages.sendMessage('Why?')).toMatchObject({ ok: false });
+  expect(await eve.value.messages.sendText({ text: 'Why?' })).toMatchObject({ ok: false });
   expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
   await eve.value.leave();
   await ada.value.close();
@@ -401,7 +401,7 @@ test('a member’s features are known to the others, also while it is offline', 
   ben = await open({ id: 2, ...old }, bens);
   await expect.poll(() => ben.status().established).toBe(true);
   const { commit } = ada.status();
-  await ben.messages.sendMessage('I am back');
+  await ben.messages.sendText({ text: 'I am back' });
   await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
   // The features are unchanged, so no record is written.
   expect(await told()).toEqual([polls, 0]);
@@ -474,7 +474,7 @@ test('a reaction is one emoji, and a message is found by its id as soon as it is
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { history, messages: speech } = opened.value;
-  const said = await speech.sendMessage('Who rows?');
+  const said = await speech.sendText({ text: 'Who rows?' });
   const message = said.ok ? said.value : '';
   const outcomes = ['👍', '👩🏽‍💻', '🇩🇪', '1️⃣', '👍👍', '👍🎉', '🇩🇪🇫🇷', 'ok'].map((emoji) =>
     speech.react({ message, emoji, isOn: true }).then(({ ok: isAccepted }) => isAccepted),

@@ -74,8 +74,8 @@ test('without a quorum, pins, description and pictures apply at once, and surviv
 
   const { info, messages } = ada.peer;
   const [kept, deleted] = [
-    valueOf(await messages.sendMessage('3 July')),
-    valueOf(await messages.sendMessage('Oops')),
+    valueOf(await messages.sendText({ text: '3 July' })),
+    valueOf(await messages.sendText({ text: 'Oops' })),
   ];
   for (const message of [kept, deleted]) valueOf(await info.pinMessage({ message, isOn: true }));
   valueOf(await messages.deleteMessage({ message: deleted }));
@@ -113,7 +113,7 @@ test('commands are refused with their cause', async () => {
   const ben = await joinPeer(2, ada.peer);
   const { info, messages } = ada.peer;
   const texts = await Promise.all(
-    Array.from({ length: PINS_MAX + 1 }, (_, i) => messages.sendMessage(`${i}`)),
+    Array.from({ length: PINS_MAX + 1 }, (_, i) => messages.sendText({ text: `${i}` })),
   );
   const [message, ...others] = texts.map(valueOf) as [string, ...string[]];
   expect(await info.pinMessage({ message, isOn: false })).toMatchObject(refusal(/not pinned/));

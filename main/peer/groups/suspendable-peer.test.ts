@@ -95,7 +95,7 @@ async function openPeerHandle(
   return ok({
     messages: {
       sendFile: () => Promise.reject(new Error('nobody sends a file')),
-      sendMessage: (text) => {
+      sendText: ({ text }) => {
         if (closing !== null) return Promise.resolve(err(notSent));
         story.push(`${number} sends ${text}`);
         return Promise.resolve(ok(text));
@@ -130,7 +130,7 @@ async function openPeerHandle(
 
 /** Sends a text once the peer is running. */
 async function say(text: string): Promise<SendOutcome> {
-  return (await peer.whenRunning()).messages.sendMessage(text);
+  return (await peer.whenRunning()).messages.sendText({ text });
 }
 
 /** A promise with its resolver. */

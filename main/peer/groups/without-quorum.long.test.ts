@@ -51,9 +51,9 @@ async function leftAlone() {
   const ada = await until(() => must(manager.get(ref)?.open, 'the group is open'));
   const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
-  const message = await finalAt(node, node.messages.sendMessage('under the quincetree'));
+  const message = await finalAt(node, node.messages.sendText({ text: 'under the quincetree' }));
   await finalAt(node, node.messages.editMessage({ message, text: 'under the quincebush' }));
-  await finalAt(node, node.messages.sendMessage('Which quince?', { replyTo: message }));
+  await finalAt(node, node.messages.sendText({ text: 'Which quince?', replyTo: message }));
   const found = async (query: string): Promise<readonly string[]> => {
     const { hits } = await ada.queries.search({ query, before: null, limit: 10 });
     return hits.map(({ row }) => (row.kind === 'text' ? row.text : row.kind));
@@ -117,7 +117,7 @@ test('a projection that missed such a deletion applies it at the next start', as
 
 test('a deletion removes the drafts that edit its message, in every topic', async () => {
   const { store, message, node, ref: group, settings, windowSession } = await leftAlone();
-  const waiting = valueOf(await node.messages.sendMessage('not final'));
+  const waiting = valueOf(await node.messages.sendText({ text: 'not final' }));
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];

@@ -171,7 +171,7 @@ test('entries without a checkpoint don’t keep the true ones from being posted'
   const hello = say(author, 'hello');
   write({ run: runOf(peer.status().commit, Array(50).fill(hello)) });
   await finalAt(peer, hello.id);
-  await finalAt(peer, peer.messages.sendMessage('at eight'));
+  await finalAt(peer, peer.messages.sendText({ text: 'at eight' }));
   await letters((letter) => hasText(letter, 'at eight'));
   expect(peer.status().mailbox?.unposted).toBe(0);
 });
@@ -199,7 +199,8 @@ test('a welcome without the history leaves out an admission that the log has voi
   const { author, invite, letters, peer, write } = await adaAndEve();
   const { ticket } = await invite();
   await finalAt(peer, peer.membership.revokeInvite({ invite: ticket.invite.key }));
-  for (const letter of 'abc') valueOf(await peer.messages.sendMessage(letter.repeat(25_000)));
+  for (const letter of 'abc')
+    valueOf(await peer.messages.sendText({ text: letter.repeat(25_000) }));
   const admission = admissionFromTicket(ticket, createIdentity().publicKey);
   const voided = author.write(ADMISSION, encodeAdmission(admission));
   write({ messages: [voided] });
@@ -228,7 +229,7 @@ test('a removed member opens nothing that is posted afterwards, and its letters 
   await finalAt(peer, peer.membership.removeMember({ who: author.key }));
   const [opened, late] = [posted.length, say(author, 'still here')];
   write({ messages: [late] });
-  const message = await finalAt(peer, peer.messages.sendMessage('without Eve'));
+  const message = await finalAt(peer, peer.messages.sendText({ text: 'without Eve' }));
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.mailbox.deliveries()).toContainEqual({

@@ -10,7 +10,7 @@ test('a pair that never meets joins, talks, and sees the same final numbers', as
   await until(async () =>
     expect((await numberedTexts(ben)).map(([, text]) => text)).toEqual(['before']),
   );
-  const hello = valueOf(await ben.messages.sendMessage('hello'));
+  const hello = valueOf(await ben.messages.sendText({ text: 'hello' }));
   const adaKey = ben.status().members.find(({ name }) => name === 'Ada')?.key;
   await until(() =>
     expect(ben.mailbox.deliveries()).toContainEqual({
@@ -23,7 +23,7 @@ test('a pair that never meets joins, talks, and sees the same final numbers', as
 
   const ada = await people[0].start();
   await until(async () => expect(await numberedTexts(ada)).toHaveLength(2));
-  valueOf(await ada.messages.sendMessage('x'.repeat(60_000)));
+  valueOf(await ada.messages.sendText({ text: 'x'.repeat(60_000) }));
   await until(async () => expect(await numberedTexts(ada)).toHaveLength(3));
   const numbered = await numberedTexts(ada);
   await quit(ada);
@@ -46,12 +46,12 @@ test('a joining peer without the history reads the newest messages and writes, a
   let ben = await people[1].start();
   await until(() => expect(pendingTexts(ben)).toContain(history.at(-1)));
   expect(ben.status().commit).toBe(0);
-  const hello = valueOf(await ben.messages.sendMessage('hello'));
+  const hello = valueOf(await ben.messages.sendText({ text: 'hello' }));
   await quit(ben);
 
   const ada = await people[0].start();
   await until(async () => expect((await numberedTexts(ada)).at(-1)?.[1]).toBe('hello'));
-  valueOf(await ada.messages.sendMessage('welcome'));
+  valueOf(await ada.messages.sendText({ text: 'welcome' }));
   await quit(ada);
 
   ben = await people[1].start();

@@ -76,9 +76,9 @@ test('one of two computers notifies the closed pages that want to hear of a mess
   await Promise.all([closed, quiet, withdrawn, removed].map(({ peer }) => peer.close()));
   await finalAt(ben, ada.membership.removeMember({ who: removed.peer.status().key }));
 
-  await finalAt(ben, ada.messages.sendMessage('Who brings bread?'));
+  await finalAt(ben, ada.messages.sendText({ text: 'Who brings bread?' }));
   await until(() => expect(closed.bodies()).toEqual(['Ada: Who brings bread?']));
-  await ada.messages.sendMessage('You, @peer_13?');
+  await ada.messages.sendText({ text: 'You, @peer_13?' });
   await until(() => expect(quiet.bodies()).toEqual(['Ada: You, @peer_13?']));
   expect(service.statuses).toEqual([201, 201]);
   const log = await ada.history.entries(1, ada.status().commit);
@@ -90,7 +90,7 @@ test('a timed mute holds back pushes, also of mentions, until it is over', async
   const muted = await joinPhone(11, { mutedUntil: Date.now() + 3_600_000 });
   const over = await joinPhone(12, { mutedUntil: Date.now() });
   await Promise.all([muted.peer.close(), over.peer.close()]);
-  await ada.messages.sendMessage('You, @peer_11?');
+  await ada.messages.sendText({ text: 'You, @peer_11?' });
   await until(() => expect(over.bodies()).toEqual(['Ada: You, @peer_11?']));
   expect(service.statuses).toEqual([201]);
 });
@@ -101,10 +101,10 @@ test('nothing is pushed while the mailbox is switched off', async () => {
   const [silent, rung] = [await off.joinPhone(11), await on.joinPhone(11)];
   await Promise.all([silent.peer.close(), rung.peer.close()]);
   await finalAt(off.ada, off.ada.mailbox.chooseRelays({ relays: [] }));
-  await finalAt(off.ada, off.ada.messages.sendMessage('Unheard'));
-  await finalAt(off.ada, off.ada.messages.sendMessage('Still unheard'));
+  await finalAt(off.ada, off.ada.messages.sendText({ text: 'Unheard' }));
+  await finalAt(off.ada, off.ada.messages.sendText({ text: 'Still unheard' }));
   // It is posted after the other group's messages.
-  await on.ada.messages.sendMessage('Heard');
+  await on.ada.messages.sendText({ text: 'Heard' });
   await until(() => expect(rung.bodies()).toEqual(['Ada: Heard']));
   expect(off.service.statuses).toEqual([]);
 });
@@ -116,7 +116,7 @@ test('a restarted computer without a quorum still notifies', async () => {
   const phone = await joinPhone(11);
   await Promise.all([ada, ...others, phone.peer].map((peer) => peer.close()));
   const { peer } = await restart();
-  await peer.messages.sendMessage('Anybody there?');
+  await peer.messages.sendText({ text: 'Anybody there?' });
   await until(() => expect(phone.bodies()).toEqual(['Ada: Anybody there?']));
   expect(peer.status().established).toBe(false);
 });
@@ -135,7 +135,7 @@ test('a phone stays silent if its person has read the message on another device,
     for (const { peer } of phones) expect(knows(ben, peer)).toBe(true);
   });
   await Promise.all(phones.map(({ peer }) => peer.close()));
-  await finalAt(ada, ben.messages.sendMessage('Who brings bread?'));
+  await finalAt(ada, ben.messages.sendText({ text: 'Who brings bread?' }));
   // Ada reads on her computer, which tells nobody. Dora reads in a browser, which sends no pushes. Cleo does not read.
   readHere = ada.status().commit;
   dora.sendPresence({ kind: 'has-read', seq: readHere });
@@ -163,7 +163,7 @@ test('a computer that catches up pushes once, and not what a phone has or anothe
   await Promise.all(peers.map((peer) => peer.close()));
 
   const write = async (peer: Peer, texts: readonly string[]) => {
-    for (const text of texts) valueOf(await peer.messages.sendMessage(text));
+    for (const text of texts) valueOf(await peer.messages.sendText({ text }));
     await quit(peer);
   };
   const withoutForwarder = { learner: true, pushTransport: null };

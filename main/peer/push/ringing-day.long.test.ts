@@ -32,7 +32,7 @@ test(
       const mentioned = random.chance(0.2) ? random.pick(others) : null;
       const text = `Text ${index}.${mentioned === null ? '' : ` @${mentioned.person.name}`}`;
       const peer = await writer.open();
-      valueOf(await peer.messages.sendMessage(text));
+      valueOf(await peer.messages.sendText({ text }));
       await quit(peer);
       for (const one of others)
         if (one === mentioned || (isAfterSilence && one.level === 'all'))

@@ -15,7 +15,7 @@ test('one relay stalls, and the sender leaves', async () => {
   const peer = await ben.open();
   await peer.mailbox.flush();
   world.relays[1].faults.stall = true;
-  await peer.messages.sendMessage('Cancelled');
+  await peer.messages.sendText({ text: 'Cancelled' });
   await peer.leave();
   await until(() => expect(mia.rings()).toEqual(['Ben: Cancelled']));
 });
@@ -27,7 +27,7 @@ test('the forwarder is down, so the laptop rings when it is opened', async () =>
     serverTime: null,
   });
   const peer = await ben.open({ pushTransport });
-  await peer.messages.sendMessage('Cancelled');
+  await peer.messages.sendText({ text: 'Cancelled' });
   await quit(peer);
   await openLaptop();
   await until(() => expect(mia.rings()).toEqual(['Ben: Cancelled']));
@@ -39,7 +39,7 @@ test('a text that was written offline rings a newcomer of whom its writer knew n
   const zoe = await addPhone('Zoe');
   for (const relay of world.relays) relay.disappear();
   const peer = await ben.person.start(asPhone);
-  await peer.messages.sendMessage('Cancelled');
+  await peer.messages.sendText({ text: 'Cancelled' });
   await peer.mailbox.flush();
   for (const relay of world.relays) relay.reappear();
   await until(() =>
@@ -53,7 +53,7 @@ test('the writer rings if its leader can’t', async () => {
   const peer = await cleo.start({ ...asPhone, invite: await linkOf(laptop) });
   const { key } = laptop.status().members.find(({ name }) => name === 'Mia');
   await until(() => expect(subscriptionAt(cleo.data, key)).not.toBe(''));
-  await peer.messages.sendMessage('Cancelled');
+  await peer.messages.sendText({ text: 'Cancelled' });
   await until(() => expect(mia.rings()).toEqual(['Cleo: Cancelled']));
 });
 

@@ -26,13 +26,13 @@ test('two browsers share texts and a file through the host, and return with it',
   const host = await startPeer(1, { pages: pages.attach });
   await joinPeer(2, host.peer);
   const { peer: ann } = await startBrowserPeer(11, await linkOf(host.peer), server);
-  await finalAt(ann, ann.messages.sendMessage('Hello'));
+  await finalAt(ann, ann.messages.sendText({ text: 'Hello' }));
 
   // A browser has no address, so its invite names the computers.
   const invite = await linkOf(ann);
   expect(parseInvite(invite)).toMatchObject({ ok: true });
   const { peer: bob } = await startBrowserPeer(12, invite, server);
-  await finalAt(ann, await finalAt(bob, bob.messages.sendMessage('Hello, Ann')));
+  await finalAt(ann, await finalAt(bob, bob.messages.sendText({ text: 'Hello, Ann' })));
   await until(() => expect(bob.status()).toMatchObject({ leader: 2, voters: [1, 2] }));
 
   const size = 700_000;
@@ -45,7 +45,7 @@ test('two browsers share texts and a file through the host, and return with it',
   await until(() => expect(bob.files.stateOf(message)).toMatchObject({ here: size }));
 
   await host.peer.close();
-  const meanwhile = valueOf(await ann.messages.sendMessage('Anybody there?'));
+  const meanwhile = valueOf(await ann.messages.sendText({ text: 'Anybody there?' }));
   await startPeer(1, { data: host.data, pages: pages.attach });
   await finalAt(bob, meanwhile);
 });

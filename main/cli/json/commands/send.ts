@@ -35,7 +35,7 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.enqueueText(text, correlationId, { replyTo: re, topic });
+    peer.messages.enqueueText({ text, replyTo: re, topic }, correlationId);
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';

@@ -54,7 +54,7 @@ describe('staying in step', () => {
   test('the laptop reads, mutes, joins a group and goes; the desktop comes later and has it all', async () => {
     const { ben, desktop, laptop } = await choir();
     await desktop.quit();
-    await ben.messages.sendMessage('Read on the laptop');
+    await ben.messages.sendText({ text: 'Read on the laptop' });
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'calls' });
@@ -62,7 +62,7 @@ describe('staying in step', () => {
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
     await laptop.quit();
-    await ben.messages.sendMessage('Read nowhere');
+    await ben.messages.sendText({ text: 'Read nowhere' });
 
     await desktop.start();
     await untilFinal(desktop, 'Read nowhere');
@@ -90,12 +90,12 @@ describe('staying in step', () => {
     const { ben, desktop, laptop } = await choir();
     desktop.read('Choir');
     await desktop.quit();
-    await ben.messages.sendMessage('Do you come?');
+    await ben.messages.sendText({ text: 'Do you come?' });
     await untilFinal(laptop, 'Do you come?');
     await laptop.say('Choir', 'Yes');
     await untilFinal(laptop, 'Yes');
     await laptop.kill();
-    await ben.messages.sendMessage('When?');
+    await ben.messages.sendText({ text: 'When?' });
     await desktop.start();
     await untilFinal(desktop, 'When?');
     await untilUnread(desktop, 1);
@@ -121,7 +121,7 @@ describe('staying in step', () => {
     await laptop.kill();
     const back = await restart();
     await desktop.start();
-    await back.messages.sendMessage('Nobody has read this');
+    await back.messages.sendText({ text: 'Nobody has read this' });
     await untilFinal(desktop, 'Nobody has read this');
     await laptop.start();
     await untilFinal(desktop, 'Written on the train');
@@ -178,7 +178,7 @@ describe('staying in step', () => {
       store.saveSettings({ ...store.settings(), showReading: false });
     await until(() => expect(desktop.view.list[1]?.isOnline).toBe(true));
     for (const text of ['First', '@Ada, second']) {
-      await ben.messages.sendMessage(text);
+      await ben.messages.sendText({ text });
       for (const app of [laptop, desktop]) await untilFinal(app, text);
       await untilUnread(desktop, 1);
       if (text !== 'First') await until(() => expect(laptop.ringing.size).toBe(1));
@@ -314,7 +314,7 @@ describe('retiring', () => {
     await desktop.retire('Laptop', 'Thief');
     await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
     await desktop.startGroup('Later');
-    await ben.messages.sendMessage('After the theft');
+    await ben.messages.sendText({ text: 'After the theft' });
     await Promise.all([laptop.start(), thief.start()]);
     for (const { manager } of [laptop, thief]) {
       await until(() =>
@@ -376,7 +376,7 @@ describe('retiring', () => {
     const back = await restart();
     await until(() => expect(group.hasMembershipEnded).toBe(true));
     expect(JSON.stringify(group.snapshot())).toContain('Meanwhile');
-    await finalAt(back, unaware.messages.sendMessage('Going on'));
+    await finalAt(back, unaware.messages.sendText({ text: 'Going on' }));
     expect(unaware.status().members.find((member) => member.key === key)?.retired).toBe(true);
   });
 

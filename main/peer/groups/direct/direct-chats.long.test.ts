@@ -116,8 +116,8 @@ test('a first text that is deleted before the addressee accepts is not shown', a
   await meet('Choir', ben, ada);
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   const { messages } = peerIn(ada, 'Ben');
-  const message = valueOf(await messages.sendMessage('regretted'));
-  valueOf(await messages.sendMessage('meant'));
+  const message = valueOf(await messages.sendText({ text: 'regretted' }));
+  valueOf(await messages.sendText({ text: 'meant' }));
   const stored = () => readFileSync(join(ben.store.folder, 'direct.json'), 'utf8');
   await until(() => expect(stored()).toContain('meant'));
   valueOf(await messages.deleteMessage({ message }));

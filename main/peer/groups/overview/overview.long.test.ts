@@ -60,7 +60,7 @@ function appAt(root = temporaryFolder()) {
     const open = await until(() => must(group.open, 'the group is open'));
     const peer = valueOf(await open.run((value) => ({ ok: true, value }))) as Peer;
     const say = async (text: string) => {
-      const id = await finalAt(peer, peer.messages.sendMessage(text));
+      const id = await finalAt(peer, peer.messages.sendText({ text }));
       await until(async () =>
         expect(await open.queries.findMessages({ messages: [id] })).toHaveLength(1),
       );
@@ -170,11 +170,11 @@ test('a muted group neither notifies nor leaves the archive, and does both once 
     notificationLevel: null,
     mutedUntil: Date.now() + MUTE_DURATIONS.hour,
   });
-  await ben.messages.sendMessage('Anybody?');
+  await ben.messages.sendText({ text: 'Anybody?' });
   await until(() => expect(news).toMatchObject([{ notificationLevel: 'off' }]));
   expect(group.card()).toMatchObject({ isArchived: true });
   group.setNotificationLevel({ notificationLevel: null, mutedUntil: Date.now() });
-  await ben.messages.sendMessage('Now?');
+  await ben.messages.sendText({ text: 'Now?' });
   await until(() => expect(news).toMatchObject([{}, { notificationLevel: null }]));
   expect(group.card()).not.toHaveProperty('isArchived');
   await until(() => expect(group.card().unread).toBe(2));
@@ -219,7 +219,7 @@ test('pending messages, edits and deletions count in both lists, and no text is 
   ];
   await ben.close();
   await until(() => expect(lake.peer.status().established).toBe(false));
-  const jam = valueOf(await lake.peer.messages.sendMessage('quince jam'));
+  const jam = valueOf(await lake.peer.messages.sendText({ text: 'quince jam' }));
   lake.marks.bookmarkMessage({ message: tree, isOn: true });
   lake.marks.bookmarkMessage({ message: jam, isOn: true });
   choir.marks.bookmarkMessage({ message: song, isOn: true });

@@ -96,7 +96,7 @@ export class FakeNode {
     for (const event of this.early) onEvent(event);
     return ok({
       messages: {
-        sendMessage: (text) => {
+        sendText: ({ text }) => {
           this.payload.push(text);
           return this.outcome;
         },

@@ -46,7 +46,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const open = this.#options.manager.get(ref)?.open ?? null;
     if (open === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
     const sent = open.run(({ messages }) =>
-      messages.sendMessage(text, { replyTo: replyTo ?? undefined, topic }),
+      messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
     const isInTopic = this.#options.store.group(ref)?.topic !== undefined;

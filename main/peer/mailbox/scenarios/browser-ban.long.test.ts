@@ -64,17 +64,17 @@ test('a browser that has joined by mail neither reads nor writes during a ban, a
 
   peer = await ada.startAndRead();
   await finalAt(peer, peer.membership.allowBrowsers({ isAllowed: false }));
-  await finalAt(peer, peer.messages.sendMessage('without browsers'));
+  await finalAt(peer, peer.messages.sendText({ text: 'without browsers' }));
   await quit(peer);
   expect(openedWith(keys, world.events).join()).not.toContain('without browsers');
 
   peer = await mia.start(BROWSER);
   await until(() => expect(errorsOf(mia)).toContain('BROWSERS_FORBIDDEN'));
-  valueOf(await peer.messages.sendMessage('from a browser'));
+  valueOf(await peer.messages.sendText({ text: 'from a browser' }));
   await quit(peer);
 
   peer = await ada.startAndRead();
-  await finalAt(peer, peer.messages.sendMessage('still without'));
+  await finalAt(peer, peer.messages.sendText({ text: 'still without' }));
   expect(await finalTexts(peer)).not.toContain('from a browser');
   await finalAt(peer, peer.membership.allowBrowsers({ isAllowed: true }));
   await until(async () => expect(await finalTexts(peer)).toContain('from a browser'));

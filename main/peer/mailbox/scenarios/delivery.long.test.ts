@@ -41,7 +41,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
 
   const { list, text, topic } = await visit(0, async ({ messages, topics }) => ({
     topic: valueOf(await topics.openTopic({ name: 'Lake' })),
-    text: valueOf(await messages.sendMessage('at nine')),
+    text: valueOf(await messages.sendText({ text: 'at nine' })),
     list: valueOf(
       await messages.sendList({
         text: 'Boat?',
@@ -67,7 +67,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
       thumbnail: THUMBNAIL,
     } as const;
     valueOf(await messages.sendFile(file, { text: 'the lake' }));
-    return valueOf(await messages.sendMessage('a mistake'));
+    return valueOf(await messages.sendText({ text: 'a mistake' }));
   });
   await visit(2, async ({ history, messages, topics }) => {
     const [photo] = history
@@ -75,7 +75,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
       .flatMap(({ payload }) => (payload.kind === 'text' && payload.file ? [payload.file] : []));
     expect(Uint8Array.from(photo.thumbnail)).toEqual(THUMBNAIL);
     valueOf(await topics.openTopic({ name: 'Food' }));
-    valueOf(await messages.sendMessage('fine', { replyTo: text }));
+    valueOf(await messages.sendText({ text: 'fine', replyTo: text }));
   });
   await visit(0, async ({ messages, topics }) => {
     valueOf(await messages.editMessage({ message: text, text: 'at ten' }));
@@ -108,9 +108,9 @@ test.each(['pending', 'final'])('a deleted %s text is not posted again', async (
   const [ada, ben] = state === 'pending' ? await world.threeVoters() : await world.pairByMail();
   const keys = await ben.keys();
   let peer = await ada.startAndRead();
-  const message = valueOf(await peer.messages.sendMessage('regretted'));
+  const message = valueOf(await peer.messages.sendText({ text: 'regretted' }));
   valueOf(await peer.messages.editMessage({ message, text: 'regretted more' }));
-  valueOf(await peer.messages.sendMessage('kept'));
+  valueOf(await peer.messages.sendText({ text: 'kept' }));
   await quit(peer);
   expect(openedWith(keys, world.events).join()).toContain('regretted');
 
@@ -137,10 +137,10 @@ test('mail arrives although one relay floods, one stalls and one disappears', as
   flooding.faults.flood = 2_000;
   stalling.faults.stall = true;
   let peer = await ada.start();
-  valueOf(await peer.messages.sendMessage('one'));
+  valueOf(await peer.messages.sendText({ text: 'one' }));
   await until(() => expect(gone.counters.openConnections).toBeGreaterThan(0));
   gone.disappear();
-  valueOf(await peer.messages.sendMessage('two'));
+  valueOf(await peer.messages.sendText({ text: 'two' }));
   await quit(peer);
 
   peer = await ben.start();
@@ -155,7 +155,7 @@ test('an idle group posts nothing while members are away, also across restarts a
     for (const person of people) await quit(await person.startAndRead());
   };
   const peer = await people[0].start();
-  valueOf(await peer.messages.sendMessage('the last word'));
+  valueOf(await peer.messages.sendText({ text: 'the last word' }));
   await quit(peer);
   await visitAll();
   expect(world.events).not.toEqual([]);
@@ -193,7 +193,7 @@ test.each([true, false])(
       return { key: peer.status().key, peer, tracker };
     };
     const writer = await visit(ada);
-    const text = valueOf(await writer.peer.messages.sendMessage('at nine'));
+    const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));
     await quit(writer.peer);
 
     const reader = await visit(ben, { ...DEFAULT_SETTINGS, showReading });

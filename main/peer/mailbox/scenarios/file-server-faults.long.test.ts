@@ -163,7 +163,7 @@ test('a text that is deleted after the sealing does not stay with the newcomer',
   const world = await World.withFileServers();
   const [ada, ben] = [world.person(3, 'Ada'), world.person(2, 'Ben')];
   let peer = await ada.start();
-  const message = valueOf(await peer.messages.sendMessage('a regretted word'));
+  const message = valueOf(await peer.messages.sendText({ text: 'a regretted word' }));
   const last = await writeMuch(peer);
   const invite = await linkOf(peer);
   await quit(peer);

@@ -22,7 +22,7 @@ function earlyStore(...texts: string[]) {
 
 async function inviteOf(host: Person, history: readonly string[] = []) {
   const peer = await host.start();
-  for (const text of history) void peer.messages.sendMessage(text);
+  for (const text of history) void peer.messages.sendText({ text });
   const invite = await linkOf(peer);
   await quit(peer);
   return invite;
@@ -48,7 +48,7 @@ test.each([
 
   let host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual([...history, 'hi', 'hi']));
-  valueOf(await host.messages.sendMessage('welcome'));
+  valueOf(await host.messages.sendText({ text: 'welcome' }));
   await quit(host);
 
   const guest = await mia.start({ invite, early });
@@ -62,7 +62,7 @@ test.each([
   ).toHaveLength(2);
   const delivered = { deliveredTo: [host.status().key] };
   await until(() => expect(guest.mailbox.deliveries()).toMatchObject([delivered, delivered]));
-  valueOf(await guest.messages.sendMessage('thanks'));
+  valueOf(await guest.messages.sendText({ text: 'thanks' }));
   host = await ada.start();
   const all = [...history, 'hi', 'hi', 'welcome', 'thanks'];
   await until(async () => expect(await finalTexts(guest)).toEqual(all));
@@ -122,7 +122,7 @@ test('a peer whose host has lost its greetings still writes', async () => {
   const host = await ada.start();
   await until(async () => expect(await finalTexts(host)).toEqual(['hi']));
   const guest = await mia.start({ invite });
-  valueOf(await guest.messages.sendMessage('again'));
+  valueOf(await guest.messages.sendText({ text: 'again' }));
   await until(async () => expect(await finalTexts(guest)).toEqual(['hi', 'again']));
 });
 
@@ -161,7 +161,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
 
   const host = await ada.startAndRead();
   await until(async () => expect(await finalTexts(host)).toContain('hi'));
-  await finalAt(host, host.messages.sendMessage('welcome'));
+  await finalAt(host, host.messages.sendText({ text: 'welcome' }));
   expect((await finalTexts(host)).toSorted()).toEqual(['hi', 'welcome']);
   expect(namesAt(host).toSorted()).toEqual(['Ada', 'Mia']);
 });
@@ -178,6 +178,6 @@ test('a forbidden browser gets no text in by a request that denies being one', a
   for (const relay of world.relays) relay.lose();
   await requestToJoin(mia, invite, { early: earlyStore('despite the ban') });
   host = await ada.startAndRead();
-  await finalAt(host, host.messages.sendMessage('later'));
+  await finalAt(host, host.messages.sendText({ text: 'later' }));
   expect([await finalTexts(host), pendingTexts(host)]).toEqual([['later'], []]);
 });

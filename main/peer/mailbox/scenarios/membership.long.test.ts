@@ -85,7 +85,7 @@ test('a newcomer without the history gets it over a later connection, with its o
   const history = Array.from({ length: 300 }, (_, i) => `${i} ${'x'.repeat(200)}`);
   const [ada, ben] = await (await World.create()).pairByMail(history);
   let newcomer = await ben.startAndRead();
-  valueOf(await newcomer.messages.sendMessage('hello'));
+  valueOf(await newcomer.messages.sendText({ text: 'hello' }));
   expect(newcomer.status().commit).toBe(0);
   await quit(newcomer);
 
@@ -111,13 +111,13 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
     { id: 1, key, name: 'Cleo', address: '' },
   );
   valueOf(await outbox.send(MAILBOX_KEY, encodeMailKeys(weak)));
-  valueOf(await peers[2].messages.sendMessage('published'));
+  valueOf(await peers[2].messages.sendText({ text: 'published' }));
   for (const one of peers)
     await until(async () => expect(await finalTexts(one)).toEqual(['published']));
   await Promise.all(peers.map((one) => one.close()));
 
   let peer = await ada.startAndRead();
-  const message = valueOf(await peer.messages.sendMessage('hello'));
+  const message = valueOf(await peer.messages.sendText({ text: 'hello' }));
   await until(async () => {
     await peer.mailbox.flush();
     expect(peer.mailbox.deliveries().find((one) => one.message === message)?.leftFor).toHaveLength(
@@ -133,7 +133,7 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
 test('a fork is announced by mail, and those who stay ignore its entries', async () => {
   const [ada, ben] = await (await World.create()).threeVoters();
   const forker = await ada.start({ fork: { kind: 'create' } });
-  valueOf(await forker.messages.sendMessage('in the fork'));
+  valueOf(await forker.messages.sendText({ text: 'in the fork' }));
   await until(async () => expect(await finalTexts(forker)).toEqual(['in the fork']));
   const { commit, key } = forker.status();
   await quit(forker);

@@ -24,7 +24,7 @@ async function found(person: Person): Promise<Peer> {
 }
 
 async function pinned(peer: Peer, text: string): Promise<string> {
-  const message = await finalAt(peer, peer.messages.sendMessage(text));
+  const message = await finalAt(peer, peer.messages.sendText({ text }));
   await finalAt(peer, peer.info.pinMessage({ message, isOn: true }));
   return message;
 }
@@ -35,8 +35,8 @@ function poll(peer: Peer, text: string): Promise<string> {
 }
 
 async function bury(peer: Peer): Promise<void> {
-  for (let n = 0; n < 150; n++) void peer.messages.sendMessage(FILLER);
-  await finalAt(peer, peer.messages.sendMessage('newest'));
+  for (let n = 0; n < 150; n++) void peer.messages.sendText({ text: FILLER });
+  await finalAt(peer, peer.messages.sendText({ text: 'newest' }));
 }
 
 /** Resolves with the guest, who is the only one online. */

@@ -35,7 +35,7 @@ test('a photo takes one envelope, and its deletion after a restart erases it on 
 
   ada = await people[0].startAndRead();
   valueOf(await ada.messages.deleteMessage({ message }));
-  valueOf(await ada.messages.sendMessage('gone'));
+  valueOf(await ada.messages.sendText({ text: 'gone' }));
   await until(async () => expect(await finalTexts(ada)).toEqual(['gone']));
   await quit(ada);
   ben = await people[1].startAndRead();
@@ -50,7 +50,7 @@ test('a text after ten photos is posted within a relay’s burst', async () => {
   const posted = world.watch();
   const ada = await people[0].startAndRead();
   for (let n = 0; n < 10; n++) await sendPhoto(ada, `photo ${n}`, webpOfSize(640, 480, 10 * 1024));
-  valueOf(await ada.messages.sendMessage('that was all'));
+  valueOf(await ada.messages.sendText({ text: 'that was all' }));
   await until(async () => expect(await finalTexts(ada)).toContain('that was all'));
   await quit(ada);
   expect(posted().length).toBeLessThanOrEqual(6);
@@ -64,7 +64,7 @@ test('a welcome has the texts first, and the newest photo in the room that is le
   let ada = await people[0].start();
   await until(() => expect(ada.status().mailbox?.state).toBe('on'));
   const texts = ['x'.repeat(8_000), 'one', 'two', 'three'] as const;
-  valueOf(await ada.messages.sendMessage(texts[0]));
+  valueOf(await ada.messages.sendText({ text: texts[0] }));
   for (const text of texts.slice(1)) await sendPhoto(ada, text);
   const invite = await linkOf(ada);
   await quit(ada);

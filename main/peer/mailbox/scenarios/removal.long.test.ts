@@ -8,19 +8,19 @@ test('a removed member opens nothing that was posted after its sender knew of th
   const keys = await cleo.keys();
 
   let peer = await ada.start();
-  valueOf(await peer.messages.sendMessage('for all three'));
+  valueOf(await peer.messages.sendText({ text: 'for all three' }));
   await until(async () => {
     await peer.mailbox.flush();
     expect(openedWith(keys, world.events).join()).toContain('for all three');
   });
   valueOf(await peer.membership.removeMember({ who: keys.identity.publicKey }));
   const postedSince = world.watch();
-  valueOf(await peer.messages.sendMessage('for Ben'));
+  valueOf(await peer.messages.sendText({ text: 'for Ben' }));
   await quit(peer);
 
   peer = await ben.start();
   await until(() => expect(pendingTexts(peer)).toEqual(['for all three', 'for Ben']));
-  valueOf(await peer.messages.sendMessage('for Ada'));
+  valueOf(await peer.messages.sendText({ text: 'for Ada' }));
   await quit(peer);
 
   expect(openedWith(await ada.keys(), postedSince()).join()).toMatch(/for Ben.*for Ada/s);

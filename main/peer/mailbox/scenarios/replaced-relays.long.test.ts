@@ -30,7 +30,7 @@ function untilRead(peer: Peer, text: string): Promise<void> {
 
 /** Writes a text, and quits once the writer reports it as left for an absent member. */
 async function leaveText(peer: Peer, text: string): Promise<void> {
-  const id = valueOf(await peer.messages.sendMessage(text));
+  const id = valueOf(await peer.messages.sendText({ text }));
   await until(async () => {
     await peer.mailbox.flush();
     const delivery = peer.mailbox.deliveries().find(({ message }) => message === id);
@@ -66,7 +66,7 @@ test('a letter on the replaced relays is answered after months, and nothing is p
   letPass(90 * DAY_MS);
   const postedSince = world.watch();
   let peer = await ada.start();
-  valueOf(await peer.messages.sendMessage('hello'));
+  valueOf(await peer.messages.sendText({ text: 'hello' }));
   await quit(peer);
   expect(postedSince()).toEqual([]);
   expect(peer.mailbox.deliveries().flatMap(({ leftFor }) => leftFor)).toEqual([]);

@@ -11,7 +11,7 @@ async function rolledBack() {
   const copy = temporaryFolder();
   cpSync(ada.data, copy, { recursive: true });
   const voter = await ada.start();
-  valueOf(await voter.messages.sendMessage('lost'));
+  valueOf(await voter.messages.sendText({ text: 'lost' }));
   await until(async () => expect(await finalTexts(voter)).toEqual(['old', 'lost']));
   await quit(voter);
   const withEntries = new Set(world.events.map(({ id }) => id));
@@ -26,11 +26,11 @@ async function rolledBack() {
 test('it adopts what it lacks before it numbers anything, and its later messages become final', async () => {
   const { ada, ben } = await rolledBack();
   let voter = await ada.start();
-  valueOf(await voter.messages.sendMessage('at once'));
+  valueOf(await voter.messages.sendText({ text: 'at once' }));
   await until(async () => expect(await finalTexts(voter)).toEqual(['old', 'lost', 'at once']));
   await quit(voter);
   voter = await ada.start();
-  valueOf(await voter.messages.sendMessage('later'));
+  valueOf(await voter.messages.sendText({ text: 'later' }));
   await until(async () => expect(await finalTexts(voter)).toHaveLength(4));
   const numbered = await numberedTexts(voter);
   await quit(voter);
@@ -49,7 +49,7 @@ test('having seen only the checkpoint, it numbers nothing even after a restart, 
   for (const relay of world.relays) relay.lose();
   letPass(120_000);
   voter = await ada.startAndRead();
-  valueOf(await voter.messages.sendMessage('new'));
+  valueOf(await voter.messages.sendText({ text: 'new' }));
   await until(() => expect(voter.status().stale).toBe(true));
   expect([await finalTexts(voter), pendingTexts(voter)]).toEqual([['old'], ['new']]);
   await quit(voter);

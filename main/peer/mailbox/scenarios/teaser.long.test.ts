@@ -13,7 +13,7 @@ async function choir() {
   const tag = teaserTagOf(valueOf(parseInvite(invite)).ticket);
   const posts = () => world.events.filter(({ tags }) => tags.flat().includes(tag)).length;
   const pin = async (text) => {
-    const message = await finalAt(host, host.messages.sendMessage(text));
+    const message = await finalAt(host, host.messages.sendText({ text }));
     await finalAt(host, host.info.pinMessage({ message, isOn: true }));
     return message;
   };
@@ -23,7 +23,7 @@ async function choir() {
 test('she sees the description and the pins as they last read, until she is in', async () => {
   const { ada, host, invite, pin, world } = await choir();
   await finalAt(host, host.info.describeGroup({ text: 'We sing' }));
-  await finalAt(host, host.messages.sendMessage('not pinned'));
+  await finalAt(host, host.messages.sendText({ text: 'not pinned' }));
   const [time, deleted, hidden] = [await pin('At 6'), await pin('Oops'), await pin('Rude')];
   await pin('Bring a pencil');
   await finalAt(host, host.messages.deleteMessage({ message: deleted }));

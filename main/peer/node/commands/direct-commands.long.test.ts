@@ -36,7 +36,7 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
 
   await Promise.all([ada.peer.close(), ben.peer.close()]);
   const { peer } = await startPeer(1, { data: ben.data, fork: { kind: 'create' } });
-  await finalAt(peer, peer.messages.sendMessage('alone'));
+  await finalAt(peer, peer.messages.sendText({ text: 'alone' }));
   expect(peer.status().members.some(({ admin }) => admin)).toBe(false);
 });
 

@@ -20,7 +20,7 @@ test('a link counts current persons and names its maker first; a device link nam
   await linkPeer(3, ada);
   const { peer: nameless } = await joinPeer(4, ada);
   const peopleAtBen = async () => inviteSummary(await linkOf(ben)).people;
-  await finalAt(ben, nameless.messages.sendMessage('hello'));
+  await finalAt(ben, nameless.messages.sendText({ text: 'hello' }));
   expect(await peopleAtBen()).toEqual({ count: 3, names: ['Ben', 'Ada'] });
   await finalAt(ben, ada.membership.removeMember({ who: nameless.status().key }));
   expect(await peopleAtBen()).toEqual({ count: 2, names: ['Ben', 'Ada'] });
@@ -32,6 +32,6 @@ test('the link of a chat of two names nobody', async () => {
   valueOf(await ada.direct.begin({ group: new Uint8Array(16), person: keyOf(2), name: 'Ben' }));
   const invite = await until(() => must(ada.direct.link(), 'the chat has begun'));
   const { peer: ben } = await startPeer(2, { invite, name: 'Ben' });
-  await finalAt(ada, ben.messages.sendMessage('hello'));
+  await finalAt(ada, ben.messages.sendText({ text: 'hello' }));
   expect(ada.direct.link()).not.toContain('people=');
 });

@@ -85,8 +85,11 @@ export interface MessageContext {
   readonly topic?: TopicRef | undefined;
 }
 
-interface FileCaption extends MessageContext {
+interface NewText extends MessageContext {
   readonly text: string;
+}
+
+interface FileCaption extends NewText {
   readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reduced?: Uint8Array | undefined;
@@ -108,21 +111,21 @@ export class MessageCommands implements MessageHandlers {
     this.#deps = deps;
   }
 
-  /** Answered by an `accepted` or an `error` event with `correlationId`. `@name` mentions are resolved against the current names. */
-  enqueueText(text: string, correlationId: unknown, { replyTo, topic }: MessageContext = {}): void {
+  /** `@name` mentions are resolved against the current names. */
+  sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
+    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic));
+  }
+
+  /** Like {@link sendText}, for a stream of texts: no promise, but an `accepted` or an `error` event with `correlationId`. */
+  enqueueText({ replyTo, text, topic }: NewText, correlationId?: unknown): void {
     const checked = this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic);
     if (checked.ok) this.#deps.outbox.enqueue(checked.value, { correlationId, settle: null });
     else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, correlationId });
   }
 
-  /** Like {@link enqueueText}, but resolves once the message is durable, or with the refusal. */
-  sendMessage(text: string, { replyTo, topic }: MessageContext = {}): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic));
-  }
-
   /** Sends a list; the text is its question. */
   sendList(
-    { text, topic, ...list }: NewList & Pick<MessageContext, 'topic'> & { readonly text: string },
+    { text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     return this.#send(this.#enqueueFilingFor(this.#encodeList(text, list), topic), correlationId);

@@ -10,7 +10,7 @@ async function editedAfterBackup() {
   const leader = (await startPeer(3)).peer;
   await joinPeer(2, leader);
   const { data, peer } = await joinPeer(1, leader);
-  const send = (text: string) => finalAt(peer, peer.messages.sendMessage(text));
+  const send = (text: string) => finalAt(peer, peer.messages.sendText({ text }));
   const messages = [await send('one'), await send('two'), await send('three')] as const;
   await peer.close();
   const backup = temporaryFolder();

@@ -32,7 +32,7 @@ test('a device links through another member, has the name and rights of its pers
   const ben = await joinPeer(2, laptop.peer);
   const ada = laptop.peer.status().key;
   const { link } = valueOf(await laptop.peer.devices.makeInvite({ kind: 'link' }));
-  await finalAt(ben.peer, laptop.peer.messages.sendMessage('hello'));
+  await finalAt(ben.peer, laptop.peer.messages.sendText({ text: 'hello' }));
   await laptop.peer.leave();
 
   const phone = await startVoter(3, { deviceLink: link, name: 'Phone' });

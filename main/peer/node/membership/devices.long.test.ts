@@ -65,7 +65,7 @@ async function identityIn(folder: string) {
 /** Lets a peer write any record, as a modified app would. */
 async function outboxOf(peer: Peer): Promise<Outbox> {
   const spy = vi.spyOn(Outbox.prototype, 'send');
-  const sent = peer.messages.sendMessage('hello');
+  const sent = peer.messages.sendText({ text: 'hello' });
   const [outbox] = spy.mock.contexts;
   spy.mockRestore();
   valueOf(await sent);
@@ -75,7 +75,10 @@ async function outboxOf(peer: Peer): Promise<Outbox> {
 test('either device edits, deletes and picks for the person, and a later member accepts the tombstones', async () => {
   const laptop = await startPeer(3);
   const phone = await linkPeer(2, laptop.peer);
-  const message = await finalAt(phone.peer, laptop.peer.messages.sendMessage('first-secret'));
+  const message = await finalAt(
+    phone.peer,
+    laptop.peer.messages.sendText({ text: 'first-secret' }),
+  );
   const edit = await finalAt(
     phone.peer,
     laptop.peer.messages.editMessage({ message, text: 'second-secret' }),
@@ -119,7 +122,7 @@ test('a member who has seen a used device link erases nothing with it', async ()
   const { link } = valueOf(await ada.peer.devices.makeInvite({ kind: 'link' }));
   await startVoter(2, { deviceLink: link });
   const before = await joinPeer(1, ada.peer);
-  const message = await finalAt(before.peer, ada.peer.messages.sendMessage('stays'));
+  const message = await finalAt(before.peer, ada.peer.messages.sendText({ text: 'stays' }));
   await before.peer.close();
   const identity = await identityIn(before.data);
   const path = [admissionFor(valueOf(parseDeviceLink(link)).ticket, identity)];
@@ -128,7 +131,7 @@ test('a member who has seen a used device link erases nothing with it', async ()
     ada.peer,
     outbox.send(DEVICE_DELETION, encodeDeviceDeletion({ message, by: identity.publicKey, path })),
   );
-  await finalAt(ada.peer, ada.peer.messages.sendMessage('a later write'));
+  await finalAt(ada.peer, ada.peer.messages.sendText({ text: 'a later write' }));
   expect(await ada.peer.history.isErased(message)).toBe(false);
 });
 
@@ -158,7 +161,7 @@ test('two devices that retire each other apart: afterwards exactly one is in', a
   const laptop = await joinPeer(1, ben.peer);
   const phone = await linkPeer(2, laptop.peer);
   const keys = [keyOf(laptop), keyOf(phone)];
-  await finalAt(laptop.peer, phone.peer.messages.sendMessage('linked'));
+  await finalAt(laptop.peer, phone.peer.messages.sendText({ text: 'linked' }));
   await Promise.all([ben, laptop, phone].map(({ peer }) => peer.close()));
   for (const [i, { data }] of [laptop, phone].entries()) {
     const { peer } = await startPeer(i + 1, { data });
@@ -185,7 +188,7 @@ test('a recovery link works twice and after its maker’s retirement, and the th
   const make = async () =>
     until(async () => valueOf(await laptop.peer.devices.makeInvite({ kind: 'recovery' })));
   const [file, thiefs] = [await make(), await make()];
-  await finalAt(ben.peer, laptop.peer.messages.sendMessage('both are recorded'));
+  await finalAt(ben.peer, laptop.peer.messages.sendText({ text: 'both are recorded' }));
   expect(laptop.peer.devices.invites().map(({ link }) => link)).toEqual([null, null]);
   const person = keyOf(laptop);
   await laptop.peer.close();
@@ -258,7 +261,7 @@ test('a device joins by mail, through another member and without a quorum, and s
   await quit(peer);
   peer = await phone.start({ deviceLink: link });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
-  const id = valueOf(await peer.messages.sendMessage('from the phone'));
+  const id = valueOf(await peer.messages.sendText({ text: 'from the phone' }));
   const device = peer.status().key;
   await quit(peer);
   peer = await ben.startAndRead();

@@ -17,7 +17,7 @@ function learnersAt(peer: Peer): readonly (readonly [number, string])[] {
 
 async function joinLearner(id: number, host: Peer): Promise<TestPeer> {
   const joined = await startPeer(id, { invite: await linkOf(host), learner: true, name: 'Mia' });
-  await finalAt(joined.peer, joined.peer.messages.sendMessage('hello'));
+  await finalAt(joined.peer, joined.peer.messages.sendText({ text: 'hello' }));
   return joined;
 }
 
@@ -44,13 +44,13 @@ test('a learner has joined with its admission, so later messages are unread', as
 
 test('a learner that founded a group hands its vote to the first other peer', async () => {
   const mia = await startPeer(1_000_000, { learner: true, name: 'Mia' });
-  await finalAt(mia.peer, mia.peer.messages.sendMessage('alone'));
+  await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'alone' }));
   const ada = await startPeer(5, { invite: await linkOf(mia.peer) });
   await until(() => expect(ada.peer.status()).toMatchObject({ leader: 5, lists: [[5]] }));
-  await finalAt(mia.peer, mia.peer.messages.sendMessage('still here'));
+  await finalAt(mia.peer, mia.peer.messages.sendText({ text: 'still here' }));
   expect(learnersAt(ada.peer)).toEqual([[1_000_000, 'Mia']]);
   await mia.peer.close();
-  await finalAt(ada.peer, ada.peer.messages.sendMessage('without her'));
+  await finalAt(ada.peer, ada.peer.messages.sendText({ text: 'without her' }));
 });
 
 test('a learner that is started without the option withdraws its record, and gets a vote', async () => {

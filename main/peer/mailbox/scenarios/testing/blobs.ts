@@ -51,8 +51,9 @@ export function countOf({ servers }: World, method: string): number {
 
 /** Writes three parts of history, and returns its last entry. */
 export async function writeMuch(peer: Peer): Promise<Entry> {
-  for (let n = 0; n < 600; n++) void peer.messages.sendMessage(`${n} ${'la '.repeat(1_200)}`);
-  await finalAt(peer, peer.messages.sendMessage('the end'));
+  for (let n = 0; n < 600; n++)
+    void peer.messages.sendText({ text: `${n} ${'la '.repeat(1_200)}` });
+  await finalAt(peer, peer.messages.sendText({ text: 'the end' }));
   return must((await peer.history.entries(peer.status().commit, 1))[0], 'it is final');
 }
 

@@ -168,7 +168,7 @@ export class World {
   async pairByMail(history: readonly string[] = []): Promise<readonly [Person, Person]> {
     const [ada, ben] = [this.person(2, 'Ada'), this.person(1, 'Ben')];
     let peer = await ada.start();
-    for (const text of history) void peer.messages.sendMessage(text);
+    for (const text of history) void peer.messages.sendText({ text });
     const invite = await linkOf(peer);
     await quit(peer);
     await requestToJoin(ben, invite);
