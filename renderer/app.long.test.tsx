@@ -912,7 +912,7 @@ describe('groups', () => {
     ]);
     await choose('Rename group…');
     await userEvent.keyboard('Lake weekend{Enter}');
-    expect(asked(fake, 'nameGroup')).toEqual([{ group: 'here', name: 'Lake weekend' }]);
+    expect(asked(fake, 'renameGroup')).toEqual([{ group: 'here', name: 'Lake weekend' }]);
     await choose('Leave group…');
     const question = await screen.findByRole('dialog', { name: 'Leave Ben Okafor and Chiara?' });
     expect(asked(fake, 'leaveGroup')).toEqual([]);

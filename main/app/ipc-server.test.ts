@@ -65,7 +65,7 @@ test.each<[string, unknown, unknown]>([
 });
 
 test('a request for an unknown group gets the fallback answer', async () => {
-  const listener = served.get('nameGroup') as Listener;
+  const listener = served.get('renameGroup') as Listener;
   const args = { group: 'gone', name: 'Lake weekend' };
   expect(await listener({ senderFrame: page, sender: { mainFrame: page } }, args)).toMatchObject({
     error: { message: 'This app is no longer in that group.' },

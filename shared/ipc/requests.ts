@@ -251,10 +251,6 @@ export const MAILBOX_REQUESTS = {
 
 /** Message commands in an open group; handled by main/peer/node/commands/message-commands.ts. */
 export const MESSAGE_REQUESTS = {
-  /** Renames the group for all members. */
-  nameGroup: inGroup({ name: line }, outcome<MessageId>),
-  /** Changes the user's name in the group. */
-  nameSelf: inGroup({ name: line }, outcome<MessageId>),
   /** Forwards a text from another group. Names in it do not become mentions. */
   forwardText: inGroup({ text }, outcome<MessageId>),
   /** Sends a list; the text is its question. */
@@ -303,6 +299,10 @@ export const TOPIC_REQUESTS = {
 
 /** Pins, the description and pictures in an open group; handled by main/peer/group-info/info-commands.ts. */
 export const GROUP_INFO_REQUESTS = {
+  /** Renames the group for all members. */
+  renameGroup: inGroup({ name: line }, outcome<MessageId>),
+  /** Changes the user's name in the group. */
+  renameSelf: inGroup({ name: line }, outcome<MessageId>),
   pinMessage: inGroup({ message, isOn: v.boolean() }, outcome<MessageId>),
   /** An empty text removes the description. */
   describeGroup: inGroup({ text }, outcome<MessageId>),

@@ -105,8 +105,10 @@ function fakePeer(shown: JsonInterface): Peer {
       enqueueText: accept,
       deleteMessage: act,
       hideMessage: act,
-      nameSelf: act,
-      nameGroup: act,
+    },
+    info: {
+      renameSelf: act,
+      renameGroup: act,
     },
     decisionsFrom: () => NOTHING_DECIDED,
     history: {

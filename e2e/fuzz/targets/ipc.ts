@@ -320,8 +320,6 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
       react: async () => ok('01900000-0000-7000-8000-00000000000e'),
       deleteMessage: async () => ok('01900000-0000-7000-8000-00000000000a'),
       hideMessage: async () => ok('01900000-0000-7000-8000-000000000010'),
-      nameGroup: async () => ok('01900000-0000-7000-8000-00000000000b'),
-      nameSelf: async () => ok('01900000-0000-7000-8000-00000000000c'),
     },
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
     membership: fakeMembership(() => link),

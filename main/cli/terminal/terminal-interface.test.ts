@@ -111,8 +111,10 @@ beforeEach(() => {
       enqueueText: ({ text }: { readonly text: string }) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
       hideMessage: ({ isHidden, message }: Hiding) => act(`hide ${message} ${isHidden}`),
-      nameSelf: ({ name }: { readonly name: string }) => act(`name ${name}`),
-      nameGroup: ({ name }: { readonly name: string }) => act(`group ${name}`),
+    },
+    info: {
+      renameSelf: ({ name }: { readonly name: string }) => act(`name ${name}`),
+      renameGroup: ({ name }: { readonly name: string }) => act(`group ${name}`),
     },
     history: {
       hiderOf: (message: MessageId) => (message === idOf(77) ? keyOf(1) : null),

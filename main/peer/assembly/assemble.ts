@@ -225,6 +225,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     history,
     info: directory.info,
     members,
+    metadata,
     outbox,
     status,
   });
@@ -235,7 +236,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     history,
     lifecycle,
     lists,
-    metadata,
     outbox,
     reduced: new ReducedPictures({
       additions,
@@ -357,9 +357,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     history,
     identity,
+    info,
     lifecycle,
     members,
-    messages,
     metadata,
     network,
     nonce,

@@ -246,15 +246,15 @@ test('the group and its members keep their newest names across a restart', async
   await until(ada, ['Lake', 'peer_1']);
   const ben = await open(1, await inviteBy(ada));
   await until(ben, ['Lake', 'peer_1', 'peer_2']);
-  expect(await ada.messages.nameSelf({ name: 'Ada' })).toMatchObject({ ok: true });
+  expect(await ada.info.renameSelf({ name: 'Ada' })).toMatchObject({ ok: true });
   await until(ben, ['Lake', 'Ada', 'peer_2']);
-  expect(await ben.messages.nameSelf({ name: '\n' })).toMatchObject({
+  expect(await ben.info.renameSelf({ name: '\n' })).toMatchObject({
     ok: false,
     error: { code: 'BAD_COMMAND' },
   });
   await ada.leave();
   // Nothing becomes final with one of two.
-  void ben.messages.nameGroup({ name: 'Lake weekend' });
+  void ben.info.renameGroup({ name: 'Lake weekend' });
   await until(ben, ['Lake weekend', 'Ada', 'peer_2']);
   await ben.close();
   const again = await open(1, null);

@@ -13,6 +13,7 @@ import { MEMBER_NAME, recordId } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
+import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
 import { createNonce, type Identity, secureRandomBytes, sha256 } from '../keys/identity.ts';
@@ -22,7 +23,6 @@ import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { Greetings } from '../node/commands/greetings.ts';
-import type { MessageCommands } from '../node/commands/message-commands.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 import { type MetadataStore, NO_PORT } from '../node/folder-metadata.ts';
 import { type History, uncommittedIn } from '../node/history.ts';
@@ -56,10 +56,10 @@ export interface StartupDeps {
   readonly group: GroupState;
   readonly history: History;
   readonly identity: Identity;
+  readonly info: Pick<InfoCommands, 'renameGroup'>;
   readonly lifecycle: Lifecycle;
   readonly mailbox: Pick<Mailbox, 'afterStart' | 'isOn' | 'open'>;
   readonly members: Members;
-  readonly messages: Pick<MessageCommands, 'nameGroup'>;
   readonly metadata: MetadataStore;
   readonly network: PeerNetwork;
   readonly nonce: number;
@@ -169,7 +169,7 @@ export class Startup {
 
   /** Writes entry 1: a voter set with the founder alone. */
   async #found(created: Group): Promise<void> {
-    const { group, messages, network, options } = this.#deps;
+    const { group, info, network, options } = this.#deps;
     const hash = groupHash(sha256, created.origin);
     const self = network.member;
     const first = foundGroup(self, {
@@ -182,7 +182,7 @@ export class Startup {
     const lists = [{ seq: 1, voters: [self] }];
     this.#run(created, { ...emptyState(hash), promised: first.epoch, tail: [first], lists });
     const { groupName = null } = options;
-    if (groupName !== null) void messages.nameGroup({ name: groupName });
+    if (groupName !== null) void info.renameGroup({ name: groupName });
   }
 
   /** Starts the replica and opens the outbox. */

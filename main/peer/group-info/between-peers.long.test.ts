@@ -117,7 +117,7 @@ test('commands are refused with their cause', async () => {
   );
   const [message, ...others] = texts.map(valueOf) as [string, ...string[]];
   expect(await info.pinMessage({ message, isOn: false })).toMatchObject(refusal(/not pinned/));
-  const renaming = valueOf(await messages.nameGroup({ name: 'Lake' }));
+  const renaming = valueOf(await info.renameGroup({ name: 'Lake' }));
   expect(await info.pinMessage({ message: renaming, isOn: true })).toMatchObject(
     refusal(/only a text/),
   );

@@ -1,4 +1,4 @@
-/** The user's commands for the group info and for their own picture. Each resolves once its record is durable, or with the refusal. */
+/** The user's commands for the group info and for their own name and picture. Each resolves once its record is durable, or with the refusal. */
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import {
@@ -24,8 +24,15 @@ import {
   isAdmittedMember,
   isCurrentMember,
 } from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../../../shared/record/record.ts';
+import {
+  ADMIN_GROUP_INFO,
+  GROUP_INFO,
+  GROUP_NAME,
+  MEMBER_NAME,
+  MEMBER_PICTURE,
+} from '../../../shared/record/record.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import {
@@ -35,9 +42,11 @@ import {
   onlyAdminsCan,
 } from '../node/commands/command-errors.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
+import type { MetadataStore } from '../node/folder-metadata.ts';
 import type { History } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
+import { nameError } from '../node/peer-options.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
 export interface InfoCommandsDeps {
@@ -46,6 +55,7 @@ export interface InfoCommandsDeps {
   readonly history: History;
   readonly info: GroupInfo;
   readonly members: Pick<Members, 'connected' | 'mail'>;
+  readonly metadata: MetadataStore;
   readonly outbox: Outbox;
   readonly status: StatusReporter;
 }
@@ -61,6 +71,10 @@ const FIRST_RELEASE: Rejection = {
 };
 export const BAD_PICTURE = `a picture is a JPEG, PNG or WebP file of at most ${PICTURE_BYTES_MAX / 1024} KiB and ${PICTURE_PIXELS_MAX} × ${PICTURE_PIXELS_MAX} pixels`;
 
+interface Named {
+  readonly name: string;
+}
+
 export class InfoCommands implements GroupInfoHandlers {
   readonly #deps: InfoCommandsDeps;
   /** Commands run one at a time: each checks the state that the one before has left, and may free its file. */
@@ -68,6 +82,21 @@ export class InfoCommands implements GroupInfoHandlers {
 
   constructor(deps: InfoCommandsDeps) {
     this.#deps = deps;
+  }
+
+  renameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+    const problem = nameError(name);
+    if (problem !== null) return badCommandAsync(problem);
+    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), correlationId);
+  }
+
+  /** Renames the user, in the group and for later starts. */
+  renameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+    const problem = nameError(name);
+    if (problem !== null) return badCommandAsync(problem);
+    // Persisted first: after a crash in between, the next start announces the name.
+    void this.#deps.metadata.update({ name });
+    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), correlationId);
   }
 
   pinMessage(

@@ -107,8 +107,6 @@ async function openPeerHandle(
       react: () => ok('id'),
       deleteMessage: () => ok('id'),
       hideMessage: () => ok('id'),
-      nameGroup: () => ok('id'),
-      nameSelf: () => ok('id'),
     },
     ...fakeListsAndTopics(() => Promise.resolve(ok('id'))),
     membership: fakeMembership(() => 'lockstep://x'),

@@ -178,7 +178,7 @@ export function GroupDialog(props: {
   readonly onClose: () => void;
 }) {
   const { group, onClose, question } = props;
-  const { nameGroup, nameSelf } = useActions();
+  const { renameGroup, renameSelf } = useActions();
   const ownName = useChat(
     ({ status }) => status?.members.find(({ key }) => key === status.key)?.name ?? '',
   );
@@ -188,7 +188,7 @@ export function GroupDialog(props: {
         <NameDialog
           {...t.renaming.group}
           name={group.name}
-          onSave={(name) => nameGroup({ group: group.ref, name })}
+          onSave={(name) => renameGroup({ group: group.ref, name })}
           onClose={onClose}
         />
       );
@@ -197,7 +197,7 @@ export function GroupDialog(props: {
         <NameDialog
           {...t.renaming.self}
           name={ownName}
-          onSave={(name) => nameSelf({ group: group.ref, name })}
+          onSave={(name) => renameSelf({ group: group.ref, name })}
           onClose={onClose}
         />
       );

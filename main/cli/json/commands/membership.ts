@@ -26,11 +26,11 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
   return {
     'name-self': recordCommand(
       v.object({ name: stringField('"name-self" needs a "name"') }),
-      (fields, { peer, correlationId }) => peer.messages.nameSelf(fields, correlationId),
+      (fields, { peer, correlationId }) => peer.info.renameSelf(fields, correlationId),
     ),
     'name-group': recordCommand(
       v.object({ name: stringField('"name-group" needs a "name"') }),
-      (fields, { peer, correlationId }) => peer.messages.nameGroup(fields, correlationId),
+      (fields, { peer, correlationId }) => peer.info.renameGroup(fields, correlationId),
     ),
     invite: jsonCommand(
       v.object({

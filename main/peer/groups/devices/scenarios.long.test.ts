@@ -58,7 +58,7 @@ describe('staying in step', () => {
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'calls' });
-    await laptop.group('Choir').open?.run(({ messages }) => messages.nameSelf({ name: 'Ada L.' }));
+    await laptop.group('Choir').open?.run(({ info }) => info.renameSelf({ name: 'Ada L.' }));
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
     await laptop.quit();
@@ -149,7 +149,7 @@ describe('staying in step', () => {
     const act = async (app: TestApp, notificationLevel: 'off' | 'calls'): Promise<void> => {
       const group = app.group('Choir');
       await app.say('Choir', `From the ${app.name}`);
-      await group.open?.run(({ messages }) => messages.nameSelf({ name: `Ada ${app.name}` }));
+      await group.open?.run(({ info }) => info.renameSelf({ name: `Ada ${app.name}` }));
       group.setNotificationLevel({ notificationLevel });
       await group.readState.muteTopic({
         topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),

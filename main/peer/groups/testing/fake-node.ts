@@ -108,8 +108,6 @@ export class FakeNode {
         react: () => this.outcome,
         deleteMessage: () => this.outcome,
         hideMessage: () => this.outcome,
-        nameGroup: () => this.outcome,
-        nameSelf: () => this.outcome,
       },
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
@@ -255,7 +253,14 @@ export function fakeListsAndTopics(
   answer: () => Promise<SendOutcome>,
 ): Pick<Peer, 'info' | 'lists' | 'topics'> {
   return {
-    info: { pinMessage: answer, describeGroup: answer, setPicture: answer, restrictInfo: answer },
+    info: {
+      renameGroup: answer,
+      renameSelf: answer,
+      pinMessage: answer,
+      describeGroup: answer,
+      setPicture: answer,
+      restrictInfo: answer,
+    },
     lists: { pick: answer, addOption: answer, closeList: answer },
     topics: { openTopic: answer, renameTopic: answer, closeTopic: answer, moveMessage: answer },
   };

@@ -104,7 +104,7 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
   // No command publishes such a key, so the record goes straight into her outbox.
   const send = vi.spyOn(Outbox.prototype, 'send');
   onTestFinished(() => send.mockRestore());
-  void peers[2].messages.nameSelf({ name: 'Cleo' });
+  void peers[2].info.renameSelf({ name: 'Cleo' });
   const outbox = send.mock.contexts.at(-1) as Outbox;
   const weak = signedMailKeys(
     { ...keys, box: '00'.repeat(32) },

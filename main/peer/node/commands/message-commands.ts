@@ -1,6 +1,6 @@
 /**
  * The user's message commands. Each validates its input and encodes a record: text, file, list, edit, link preview,
- * reaction, deletion, hiding or name.
+ * reaction, deletion or hiding.
  */
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
@@ -39,11 +39,9 @@ import { listProblem, type NewList } from '../../../../shared/record/list.ts';
 import {
   EDIT,
   FILE,
-  GROUP_NAME,
   HIDING,
   LINK_PREVIEW,
   LIST,
-  MEMBER_NAME,
   REACTION,
   RECORD_OVERHEAD_MAX,
   REFERRING_TEXT,
@@ -52,10 +50,8 @@ import {
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { MetadataStore } from '../folder-metadata.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import { nameError } from '../peer-options.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { IS_CLOSED, type ListCommands } from './list-commands.ts';
@@ -72,7 +68,6 @@ export interface MessageCommandsDeps {
   readonly history: History;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly lists: ListCommands;
-  readonly metadata: MetadataStore;
   readonly outbox: Outbox;
   readonly reduced: Pick<ReducedPictures, 'offer'>;
   readonly status: StatusReporter;
@@ -98,10 +93,6 @@ interface FileCaption extends NewText {
 const IS_DELETED = { reason: 'message-deleted', message: 'that message is deleted' } as const;
 
 type Content = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
-
-interface Named {
-  readonly name: string;
-}
 
 /** Commands resolve when their record is durable or refused. The `accepted` event echoes the `correlationId`. */
 export class MessageCommands implements MessageHandlers {
@@ -255,21 +246,6 @@ export class MessageCommands implements MessageHandlers {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), correlationId);
-  }
-
-  nameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
-    const problem = nameError(name);
-    if (problem !== null) return badCommandAsync(problem);
-    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), correlationId);
-  }
-
-  /** Renames the user, in the group and for later starts. */
-  nameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
-    const problem = nameError(name);
-    if (problem !== null) return badCommandAsync(problem);
-    // Persisted first: after a crash in between, the next start announces the name.
-    void this.#deps.metadata.update({ name });
-    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), correlationId);
   }
 
   /** A text without a reply or mentions uses the shorter record type. */

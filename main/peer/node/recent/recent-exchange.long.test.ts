@@ -8,7 +8,7 @@ import { LAG_THRESHOLD, RecentExchange } from './recent-exchange.ts';
 test('a newcomer reads the newest messages, with names, topics and hidings, before half of the history', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada', groupName: 'Choir' });
   const topic = { name: 'Trip' };
-  await finalAt(ada, ada.messages.nameGroup({ name: 'Our choir' }));
+  await finalAt(ada, ada.info.renameGroup({ name: 'Our choir' }));
   valueOf(await ada.topics.openTopic(topic));
   for (let i = 0; i < LAG_THRESHOLD + 400; i++)
     ada.messages.enqueueText({ text: i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y' }, null);
