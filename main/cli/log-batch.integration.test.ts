@@ -2,8 +2,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize } from 'node:v8';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../shared/assert.ts';
+import { GroupState } from '../peer/node/membership/group-state.ts';
 import {
   finalAt,
   joinPeer,
@@ -26,6 +27,11 @@ test('a running peer exports its pending messages as a closed one does, and send
   await other.peer.close();
   const message = valueOf(await peer.messages.sendText({ text: 'at nine' }));
   valueOf(await peer.messages.editMessage({ message, text: 'at ten' }));
+  // This hiding is void, since its author is no admin.
+  const isAdmin = vi.spyOn(GroupState.prototype, 'isAdmin', 'get').mockReturnValue(true);
+  const hiding = peer.messages.hideMessage({ message, isHidden: true });
+  isAdmin.mockRestore();
+  valueOf(await hiding);
   const options = [{ label: 'Noon', seats: 0 }];
   valueOf(await peer.messages.sendList({ text: 'When?', style: 'poll', isSingle: true, options }));
   const intake = await peer.files.take();

@@ -8,6 +8,7 @@ import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
 import type {
   MemberEntry,
   MemberView,
+  PeerKey,
   PendingMessage,
   PersonKey,
   Seq,
@@ -16,7 +17,6 @@ import type {
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
-import { payloadNeedsAdmin } from '../../shared/record/payload.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { type Filings, topicOf } from '../../shared/record/topic.ts';
@@ -38,8 +38,8 @@ export interface ExportableLog {
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** The messages that are not final, with their signatures verified. */
-  readonly pending?: readonly PendingMessage[];
+  /** The messages that are not final, void unless they are signed and their author may write them. */
+  readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly PendingMessage[];
   /** The data folder, which has the pictures. */
   readonly folder?: string;
 }
@@ -55,7 +55,7 @@ export async function sourceOfLog({
   commit,
   folder,
   group,
-  pending = [],
+  pending = () => [],
   readEntries,
 }: ExportableLog): Promise<LogSource> {
   const people = new MembersFromLog(group);
@@ -84,7 +84,7 @@ export async function sourceOfLog({
     view.abandon();
     throw error;
   }
-  const shown = people.applyPending(pending);
+  const shown = people.applyPending(pending(people.admins));
   const { groupName, info, names, topics } = people;
   const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
   const title = groupName === '' ? t.words.newGroup : groupName;
@@ -138,10 +138,10 @@ class MembersFromLog {
     return this.#roster.decisionsFrom(seq);
   }
 
-  /** Takes the names in the pending messages. Returns those messages in order, with their topics, and without the void ones. */
+  /** Takes the names in the pending messages. Returns those messages in order, with their topics. */
   applyPending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
     const filings: Filings = {};
-    return orderDecodedBacklog(pending, { self: '', now: Infinity }).flatMap((given) => {
+    return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
       // A peer that is not running names the device as the author.
       const device = given.device ?? given.author;
       const key = this.#roster.personOf(given.author);
@@ -153,9 +153,12 @@ class MembersFromLog {
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
       this.#info.noteDecoded(message, this.#roster);
-      if (payloadNeedsAdmin(payload) && !this.#roster.admins.has(device)) return [];
       return topic === undefined ? message : { ...message, topic };
     });
+  }
+
+  get admins(): ReadonlySet<PeerKey> {
+    return this.#roster.admins;
   }
 
   get topics(): readonly TopicView[] {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { encodeInfoChange } from '../group-info/records.ts';
 import {
   encodeEdit,
   encodeFeatures,
@@ -8,8 +7,6 @@ import {
   encodeReaction,
   encodeText,
 } from './contents.ts';
-import { encodeClosing } from './list.ts';
-import { encodeRelayChoice } from './mailbox.ts';
 import {
   encodeDeletion,
   DELETION,
@@ -21,12 +18,11 @@ import {
   GROUP_NAME,
   HIDING,
   MEMBER_NAME,
-  needsAdmin,
   REACTION,
   REFERRING_TEXT,
   TEXT,
 } from './record.ts';
-import { payloadNeedsAdmin, payloadOf } from './payload.ts';
+import { payloadOf } from './payload.ts';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
 const ID = '01941f29-7c00-7abc-8def-0123456789ab';
@@ -152,20 +148,4 @@ test.each([
   ['a name that is too long', record(MEMBER_NAME, utf8('a'.repeat(65)))],
 ])('decodes %s as void', (_, bytes) => {
   expect(payloadOf(bytes)).toEqual({ kind: 'void' });
-});
-
-test('a record and its payload agree on whether it needs an admin', () => {
-  const contents = [
-    encodeHiding({ message: ID, isHidden: true }),
-    encodeClosing({ message: ID }),
-    encodeInfoChange({ verb: 'unpin', message: ID }),
-    encodeRelayChoice({ relays: [] }),
-  ];
-  for (let type = 1; type < ERASED; type++) {
-    const records = contents.map((content) => record(type, content));
-    const payloads = records.map(payloadOf).filter(({ kind }) => kind !== 'void');
-    const verdicts = new Set(payloads.map(payloadNeedsAdmin));
-    // An admin's type that none of the contents fits fails here too.
-    expect([type, verdicts.has(true)]).toEqual([type, records.some(needsAdmin)]);
-  }
 });

@@ -362,12 +362,6 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   }
 }
 
-/** `needsAdmin` of record.ts, for a record that is already decoded. */
-export function payloadNeedsAdmin(payload: Payload): boolean {
-  if ('asAdmin' in payload) return payload.asAdmin;
-  return payload.kind === 'hiding' || payload.kind === 'mailbox' || payload.kind === 'file-servers';
-}
-
 /** The topic that a filing assigns to its author's next record; null for other record types. */
 export function filingIn(body: Uint8Array): TopicId | null {
   const payload = body[0] === FILING ? payloadOf(body) : null;

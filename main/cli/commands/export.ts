@@ -5,7 +5,9 @@
 import { existsSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { setAppLanguage } from '../../../shared/i18n/texts.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { needsAdmin } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
@@ -84,10 +86,11 @@ async function logOfRunning(folder: string): Promise<Result<OpenLog, string>> {
   if (!first.ok) return first;
   const roots = first.value && decodeRoots(Buffer.from(first.value.roots, 'base64'));
   if (first.value === null || roots === null) return err('This peer has not found its group yet.');
+  const pending = pendingIn(first.value);
   return ok({
     group: groupOf(roots),
     commit: first.value.commit,
-    pending: pendingIn(first.value),
+    pending: () => pending,
     readEntries: async (from) => {
       const part = await queryControlSocket(folder, 'log', from);
       return Buffer.from((part.ok && part.value?.entries) || '', 'base64');
@@ -115,13 +118,16 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   const signatures = new RecordVerifier(groupOf(roots).origin);
   const detached = await readDetached(folder);
   const logged = new Set(await store.findIds(detached.map(({ id }) => id)));
-  const pending = [...uncommittedIn(durable), ...detached.filter(({ id }) => !logged.has(id))].map(
-    (message) => pendingMessageOf(message, null, () => signatures.isSignedByAuthor(message)),
-  );
+  const messages = [...uncommittedIn(durable), ...detached.filter(({ id }) => !logged.has(id))];
   return ok({
     group: groupOf(roots),
     commit,
-    pending,
+    pending: (admins) => {
+      const hasEffect = (message: Message): boolean =>
+        signatures.isSignedByAuthor(message) &&
+        (!needsAdmin(message.body) || admins.has(message.author));
+      return messages.map((message) => pendingMessageOf(message, null, hasEffect));
+    },
     ...(facts?.stale && { stale: facts.stale }),
     readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
     close: () => store.close(),
