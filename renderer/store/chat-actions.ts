@@ -4,9 +4,8 @@ import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { Place } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState, ListSearch } from './chat-state.ts';
+import type { DialogState, ListFormDraft, ListSearch } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
-import type { ListFormDraft } from '../features/lists/list-draft.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { TextRow } from './conversation/rows.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';

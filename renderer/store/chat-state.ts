@@ -22,7 +22,6 @@ import type {
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import type { ListFormDraft } from '../features/lists/list-draft.ts';
 import type { Conversation } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 
@@ -96,6 +95,19 @@ export interface MessageSelection {
 export interface OpenSearchRequest {
   /** The initial query; null leaves the input as it is. */
   readonly query: string | null;
+}
+
+export interface OptionDraft {
+  readonly label: string;
+  /** Empty for no limit. */
+  readonly seats: string;
+}
+
+/** The unsent content of the form for a poll, task, list or queue. */
+export interface ListFormDraft {
+  readonly question: string;
+  readonly options: readonly OptionDraft[];
+  readonly isSingle: boolean;
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */

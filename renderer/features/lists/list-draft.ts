@@ -1,4 +1,4 @@
-/** State and validation of the list form. Pure. */
+/** Parsing and validation for the list form. Pure. */
 import {
   type ListStyle,
   LIST_STYLES,
@@ -8,18 +8,7 @@ import {
 } from '../../../shared/record/list.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-
-export interface OptionDraft {
-  readonly label: string;
-  /** Empty for no limit. */
-  readonly seats: string;
-}
-
-export interface ListFormDraft {
-  readonly question: string;
-  readonly options: readonly OptionDraft[];
-  readonly isSingle: boolean;
-}
+import type { OptionDraft } from '../../store/chat-state.ts';
 
 /** Parses a slash command such as `/poll Where do we eat?`; null for any other text. */
 export function parseListCommand(

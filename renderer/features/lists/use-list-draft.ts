@@ -1,6 +1,6 @@
 /** Keeps a list form's draft after its dialog closes, until it is submitted or explicitly cancelled. */
 import { useState } from 'react';
-import type { ListFormDraft } from './list-draft.ts';
+import type { ListFormDraft } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** `form` identifies the form within the visible topic. `begin` maps the saved draft to the form's initial values. */

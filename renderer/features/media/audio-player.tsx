@@ -11,11 +11,10 @@ import {
   onPlaybackEnded,
   pause,
   play,
-  releasePlayer,
-  setSource,
   seek,
   usePlayer,
 } from './audio/player.ts';
+import { releasePlayer, setSource } from '../../store/files/player-source.ts';
 import type { AttachmentMetadata } from '../../store/files/file-metadata.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { voiceAbove } from '../../store/conversation/references.ts';

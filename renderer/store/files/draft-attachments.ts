@@ -10,7 +10,6 @@ import type { MessageId, PeerError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { recordingMetadata } from '../../features/media/audio/recording.ts';
 import type { ChatEvent } from '../reducer.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
@@ -20,6 +19,7 @@ import {
   type AttachmentMetadata,
   probeAttachment,
   reducedPictureOf,
+  recordingMetadata,
 } from './file-metadata.ts';
 import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';

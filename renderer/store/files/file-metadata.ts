@@ -14,7 +14,7 @@ import {
 } from '../../../shared/files/strip-metadata.ts';
 import { type Size, stripWebp, traitsOfWebp } from '../../../shared/files/webp.ts';
 import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.ts';
-import { convertHeic } from '../../features/files/heic/convert-heic.ts';
+import { convertHeic } from './heic/convert-heic.ts';
 import { probePlayableMedia } from './media-metadata.ts';
 import { reEncodePicture } from './re-encode.ts';
 import {
@@ -31,6 +31,10 @@ export type AttachmentMetadata = Pick<
   /** Shown to the sender only, never stored in a record. Absent for the app's own recordings. */
   readonly metadata?: StripOutcome;
 };
+
+export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMetadata {
+  return { name, media: 'sound', width: 0, height: 0, thumbnail: wave };
+}
 
 /** A picture with more pixels is sent as a plain file: decoding it would exceed the renderer's memory budget. */
 const DECODED_MAX = 100_000_000;

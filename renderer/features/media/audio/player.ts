@@ -3,7 +3,7 @@
  * Starting any audio or video pauses the previous one.
  */
 import { create } from 'zustand';
-import { withLoadableUrl } from '../../../store/files/loadable-url.ts';
+import { releasePlayer, setSource } from '../../../store/files/player-source.ts';
 
 const SPEEDS = [1, 1.5, 2] as const;
 
@@ -105,25 +105,4 @@ function open(address: string): HTMLAudioElement {
     for (const listener of [...listeners]) listener(address ?? '');
   });
   return opened;
-}
-
-/** For each element of {@link setSource}, the function that frees its URL. */
-const sources = new WeakMap<HTMLMediaElement, () => void>();
-
-/** Loads an attachment or a blob, until {@link releasePlayer}. */
-export function setSource(player: HTMLMediaElement, address: string): void {
-  const load = (url: string): void => {
-    const wasStarted = !player.paused;
-    player.src = url;
-    if (wasStarted) player.play().catch(() => undefined);
-  };
-  sources.set(player, withLoadableUrl(address, load));
-}
-
-/** Releases a media element's resources: the browser allows only a few dozen players. */
-export function releasePlayer(player: HTMLMediaElement): void {
-  player.pause();
-  player.removeAttribute('src');
-  player.load();
-  sources.get(player)?.();
 }

@@ -1,7 +1,7 @@
 /** Records a voice message from the microphone. The result is an ordinary file. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { AttachmentMetadata } from '../../../store/files/file-metadata.ts';
+import { type AttachmentMetadata, recordingMetadata } from '../../../store/files/file-metadata.ts';
 import { formatForName } from '../../../text/dates.ts';
 import { repairMp4 } from './repair-mp4.ts';
 import { drawWaveform } from './waveform.ts';
@@ -90,10 +90,6 @@ export class Recording {
       void context.close();
     };
   }
-}
-
-export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMetadata {
-  return { name, media: 'sound', width: 0, height: 0, thumbnail: wave };
 }
 
 /** Records until the recorder is stopped or its stream ends. */
