@@ -14,6 +14,7 @@ export function monotonicNow(): number {
 
 /** Milliseconds since 1970. */
 export function wallNow(): number {
+  // oxlint-disable-next-line no-restricted-properties -- the peer's only read of the wall clock
   return Date.now();
 }
 

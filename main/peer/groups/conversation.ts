@@ -36,7 +36,7 @@ import { isErasedOrHidden, type Place, type Row, UNREAD_MAX } from '../../../sha
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { SentElsewhere, TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
-import { Alarm } from '../clock.ts';
+import { Alarm, wallNow } from '../clock.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const NEWEST_MAX = 200;
@@ -493,7 +493,7 @@ export class Conversation {
     const { author, id: message, re, sentAt } = row;
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
-    const isMissed = isBehind() && Date.now() - sentAt > MISSED_MS;
+    const isMissed = isBehind() && wallNow() - sentAt > MISSED_MS;
     let isMention = isMentioned(row, self);
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;

@@ -6,6 +6,7 @@ import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import type { JoinRequester, LocalDiscovery, DiscoveringPeer } from '../network/local-discovery.ts';
 import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
@@ -146,7 +147,7 @@ export class AppDiscovery {
     }
     const timer = runtime.unref(setTimeout(() => this.hide(group), VISIBLE_MS));
     this.#visible.set(group, {
-      until: Date.now() + VISIBLE_MS,
+      until: wallNow() + VISIBLE_MS,
       hide: () => {
         clearTimeout(timer);
         hide();

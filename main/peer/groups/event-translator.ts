@@ -5,6 +5,7 @@ import type { PeerEvent, PeerKey, PeerStatus, PendingMessage } from '../../../sh
 import { notificationLevelAt } from '../../../shared/mute.ts';
 import { holderOf, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { wallNow } from '../clock.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
 import type { ReadMarkSync } from './read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
@@ -159,7 +160,7 @@ export class EventTranslator {
 
   onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
-    const activeAt = Math.min(newest?.sentAt ?? 0, Date.now());
+    const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
     if (newest !== null) this.#options.store.updateGroupLater(this.#group.ref, { activeAt });
     this.#options.changed();
   }
@@ -170,6 +171,6 @@ function notificationFieldsOf(
   stored: GroupSettings,
 ): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {
   const { ref, title } = stored;
-  const notificationLevel = notificationLevelAt(stored, Date.now());
+  const notificationLevel = notificationLevelAt(stored, wallNow());
   return { group: ref, title: title === '' ? t.words.newGroup : title, notificationLevel };
 }

@@ -30,6 +30,7 @@ import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { bytesOfHex } from '../bytes.ts';
+import { wallNow } from '../clock.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
@@ -234,7 +235,7 @@ export class GroupSession implements GroupHandlers {
       conversation: this.conversation,
       invite: this.opener.attempt?.opening.invite ?? '',
       error: this.opener.refusal?.error ?? null,
-      now: Date.now(),
+      now: wallNow(),
       canUseMailbox: (this.#options.relaySupply ?? null) !== null,
     });
   }
@@ -535,7 +536,7 @@ export class GroupSession implements GroupHandlers {
       answer: () => this.#stored()?.answer,
       isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
       activeAt: this.#stored()?.activeAt,
-      joinedAt: () => this.#stored()?.joinedAt ?? Date.now(),
+      joinedAt: () => this.#stored()?.joinedAt ?? wallNow(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
       personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),
       isBehind: () => this.#isBehind,

@@ -18,6 +18,7 @@ import {
   pendingReadsOf,
 } from '../../../shared/protocol/pending-reads.ts';
 import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
+import { wallNow } from '../clock.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types, milliseconds. */
@@ -75,7 +76,7 @@ export class PresenceTracker {
     this.#options = options;
     this.#people = new Map(Object.entries(options.known));
     // Stored times may lie in the future if the clock was wrong.
-    const now = Date.now();
+    const now = wallNow();
     for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
       this.#note(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
       if (activeAt > now) this.#note(key, { activeAt: now });
@@ -144,7 +145,7 @@ export class PresenceTracker {
     const before = this.#here;
     this.#here = new Set(here.map(({ key }) => key));
     const gone = [...before].filter((key) => !this.#here.has(key));
-    const now = Date.now();
+    const now = wallNow();
     for (const key of gone) this.#note(key, { at: now });
     for (const { commit, key } of here) {
       const { at, storedTo } = this.#people.get(key) ?? NEVER_SEEN;
@@ -169,7 +170,7 @@ export class PresenceTracker {
 
   /** Records that these members are active, whatever the evidence. */
   noteAlive(people: Iterable<PeerKey>): void {
-    const now = Date.now();
+    const now = wallNow();
     for (const who of new Set(people)) {
       const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
       if (now - aliveAt > LAST_SEEN_STEP_MS) this.#note(who, { aliveAt: now });
@@ -178,7 +179,7 @@ export class PresenceTracker {
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
   noteActive(who: PeerKey, at: number): void {
-    const activeAt = Math.min(at, Date.now());
+    const activeAt = Math.min(at, wallNow());
     // The end of a connection is recorded anyway.
     if (this.#here.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
     this.#note(who, { activeAt });

@@ -11,7 +11,7 @@ import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
-import { Alarm } from '../clock.ts';
+import { Alarm, wallNow } from '../clock.ts';
 import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
@@ -126,7 +126,7 @@ export class Projector {
       this.#reading = null;
       if (view === null) return;
       const before = view.seq;
-      const seen = { after: this.#commitIndexAtStart, at: Date.now(), clocks, arrivals };
+      const seen = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
       const entries = unpackEntries(packed);
       const taken = view.applyEntries(entries, seen, decided);
       if (taken === 'foreign') {

@@ -13,6 +13,7 @@ import {
   matchingTopicIds,
 } from '../../../shared/view/search-text.ts';
 import { bytesOfHex, hexOf } from '../bytes.ts';
+import { wallNow } from '../clock.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
 import {
@@ -81,7 +82,7 @@ export class SearchIndex {
   /** The first row written at or after this time; null if there is none. */
   placeFrom(time: number): Place | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
-    const now = Date.now();
+    const now = wallNow();
     const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as Place | undefined;
     return place ?? null;
   }

@@ -5,6 +5,7 @@
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import { hexOf } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
 import { formatInvite, parseDeviceLink } from '../../keys/invite.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { Membership } from './memberships.ts';
@@ -20,10 +21,10 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
 export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
   for (const invite of peer.devices.invites()) {
     const isCopied = invite.device === 'link' && invite.until > 0;
-    if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, Date.now()))
+    if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
-  const until = Date.now() + VALID_MS;
+  const until = wallNow() + VALID_MS;
   const made = await peer.devices.makeInvite({ kind: 'link', until, uses: 1 });
   if (!made.ok) return null;
   const via = state.offeredBy.length === 0 ? '' : `&via=${state.offeredBy.join()}`;

@@ -5,6 +5,7 @@
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
+import { wallNow } from '../../clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { rankedForDelivery, peopleIn } from '../user/running-group.ts';
 import { awaitedIn } from './device-list.ts';
@@ -72,7 +73,7 @@ export class GroupOffers {
         (membership) =>
           (isMoving || isInviter(membership, device.id)) &&
           !membership.own.some((member) => member.device === device.id) &&
-          !awaitedIn(membership, Date.now()).includes(device.id),
+          !awaitedIn(membership, wallNow()).includes(device.id),
       );
       const offers = await this.make(device, missing);
       if (offers.length === 0) continue;
@@ -116,7 +117,7 @@ export async function revokeIssued(
   if (Object.keys(state.issued).length === 0) return;
   for (const invite of peer.devices.invites()) {
     const device = state.issued[invite.key];
-    if (device !== undefined && isInviteUsable(invite, Date.now()) && isMeant(device, invite.key))
+    if (device !== undefined && isInviteUsable(invite, wallNow()) && isMeant(device, invite.key))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

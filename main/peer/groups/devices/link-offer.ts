@@ -9,7 +9,7 @@ import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { Alarm } from '../../clock.ts';
+import { Alarm, wallNow } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
 import { refusalText, notReady } from '../error-text.ts';
 import {
@@ -60,7 +60,7 @@ export class LinkOffer {
       onEvent: (event) => this.#onEvent(event),
       onNote: (note, author) => this.#onNote(note, author),
     });
-    const until = Date.now() + PAIRING_MS;
+    const until = wallNow() + PAIRING_MS;
     const link = opened.ok ? await this.#makeLink(opened.value, until) : opened;
     if (!link.ok) return this.#fail(refusalText(link.error));
     const page = await prefix();

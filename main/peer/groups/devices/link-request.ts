@@ -7,7 +7,7 @@ import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pai
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { Alarm } from '../../clock.ts';
+import { Alarm, wallNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { refusalText } from '../error-text.ts';
@@ -146,7 +146,7 @@ export class LinkRequest {
   /** An expired link gets no answer, because its pairing group is deleted. */
   #onSilence(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
-    if (Date.now() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
+    if (wallNow() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
     else this.#show({ ...this.#view, isSilent: true });
   }
 

@@ -4,6 +4,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
 import type { GroupSession } from '../group-session.ts';
 import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
@@ -56,7 +57,7 @@ export class LinkedDevices {
     const everywhere = this.#memberships.withEveryDevice();
     const all = everywhere.filter(({ ref }) => this.#memberships.isShared(ref));
     const { retired } = this.#memberships.trust(all);
-    const list = listDevices({ state, all: everywhere, retired, now: Date.now() });
+    const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
     const targets = isBeforeGrant

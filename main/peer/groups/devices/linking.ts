@@ -6,6 +6,7 @@ import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
 import { notReady } from '../error-text.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
@@ -209,7 +210,7 @@ export class Linking {
       const { trusts } = memberships.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
-      devices[device.id] = { ...device, linkedAt: Date.now(), isVouched: true, isAtPage };
+      devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
       const made = await offers.make(device, memberships.all());
       deviceStore.save();
       // Parsing drops what only this device knows about them.
@@ -225,7 +226,7 @@ export class Linking {
   ): boolean {
     const { offered, deviceStore, sync } = this.#deps;
     const before = deviceStore.replace({
-      ...freshDeviceState({ secret, self: { ...self, linkedAt: Date.now() } }),
+      ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
       devices: Object.fromEntries(devices.map((one) => [one.id, one])),
       withheld: this.#presentGroups(),
     });

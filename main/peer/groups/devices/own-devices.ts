@@ -14,6 +14,7 @@ import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../../shared
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import type { GroupSession } from '../group-session.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
@@ -177,8 +178,8 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Sends the read marks, since a hidden page may be frozen or closed without notice. Throttled: a phone hides it very often. */
   async onHidden(): Promise<void> {
-    if (Math.abs(Date.now() - this.#sentAt) < HIDDEN_MS) return;
-    if (await this.sendReadMarks()) this.#sentAt = Date.now();
+    if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_MS) return;
+    if (await this.sendReadMarks()) this.#sentAt = wallNow();
   }
 
   close(): Promise<void> | undefined {

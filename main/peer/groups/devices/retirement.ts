@@ -4,6 +4,7 @@ import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
+import { wallNow } from '../../clock.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
 import { peopleIn } from '../user/running-group.ts';
@@ -141,7 +142,7 @@ async function revokeRecoveryOf(
     const isHeld = lost.some(
       ({ invitedWith, key }) => key === invite.makerDevice || invitedWith === invite.key,
     );
-    if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, Date.now()))
+    if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, wallNow()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }
@@ -160,7 +161,7 @@ function rewindFalseMarks({ group, own, stored, status }: Membership): void {
 
 async function revokeLinks({ peer }: Membership): Promise<void> {
   for (const invite of peer.devices.invites()) {
-    if (invite.device === 'link' && isUsableWithinGrace(invite, Date.now()))
+    if (invite.device === 'link' && isUsableWithinGrace(invite, wallNow()))
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

@@ -3,6 +3,7 @@
  * every member's disk, so read marks are written only when this device sleeps or quits, or after hours.
  */
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { wallNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { ReadMarks } from '../read-state.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -38,7 +39,7 @@ export class StateNotes {
     const { readIn = {}, readPending } = now;
     const readTo = now.readTo ?? 0;
     const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-    state.choices = withLocalChoices(state.choices, now, Date.now());
+    state.choices = withLocalChoices(state.choices, now, wallNow());
     const marks = {
       readTo,
       ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),

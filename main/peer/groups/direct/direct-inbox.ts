@@ -2,6 +2,7 @@
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import type { PeerKey, PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
+import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { dateAfter, newer } from '../user/last-writer-wins.ts';
 import { type Heard, NoteBus, writeNote } from '../user/note-bus.ts';
@@ -45,7 +46,7 @@ export class DirectInbox {
 
   setBlocked(via: Running, person: PersonKey, isOn: boolean): void {
     const inbox = this.#store.inboxOf(via.id);
-    takeBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), Date.now()) });
+    takeBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 

@@ -7,6 +7,7 @@ import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
 import { RELAYS_MAX } from '../../../../shared/record/mailbox.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
+import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { PeerHandle } from '../peer-handle.ts';
@@ -128,7 +129,7 @@ export class GroupMailbox implements MailboxHandlers {
       ({ state }) => state === 'unreachable' || state === 'connecting',
     );
     if (suspects.length === 0 || isOffline) return;
-    const now = Date.now();
+    const now = wallNow();
     const checkedAt = store.group(this.#ref)?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
     store.updateGroupLater(this.#ref, { relaysCheckedAt: now });

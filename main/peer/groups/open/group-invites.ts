@@ -5,6 +5,7 @@ import type { Answer, GroupArgs, InviteHandlers } from '../../../../shared/ipc/r
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { type InviteView, isInviteUsable } from '../../../../shared/model.ts';
 import { ok } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
 import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
@@ -27,7 +28,7 @@ export class GroupInvites implements InviteHandlers {
   }
 
   getInvites(): Answer<'getInvites'> {
-    const now = Date.now();
+    const now = wallNow();
     const { peer } = this.#options;
     // With a mailbox, an expired invite still admits for a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
@@ -48,7 +49,7 @@ export class GroupInvites implements InviteHandlers {
 
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async inviteForOne(): Promise<string | null> {
-    const made = await this.#make({ uses: 1, until: Date.now() + DAY_MS });
+    const made = await this.#make({ uses: 1, until: wallNow() + DAY_MS });
     return made.ok ? made.value.link : null;
   }
 

@@ -18,6 +18,7 @@ import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../../shared/model.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import type { EarlyStore } from '../../node/commands/greetings.ts';
@@ -470,7 +471,7 @@ export class GroupOpener {
       await this.#fail(attempt, dataIsGone);
       return;
     }
-    const openedAt = Date.now();
+    const openedAt = wallNow();
     const { open, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
       this.#onFatal(attempt, error),
     );

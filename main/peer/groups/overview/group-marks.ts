@@ -7,6 +7,7 @@ import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
 import type { GroupArgs, MarkHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
+import { wallNow } from '../../clock.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
@@ -28,7 +29,7 @@ export class GroupMarks implements MarkHandlers {
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
-    const pinnedAt = this.#stored?.pinnedAt ?? Date.now();
+    const pinnedAt = this.#stored?.pinnedAt ?? wallNow();
     this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
     return null;
   }
@@ -59,7 +60,7 @@ export class GroupMarks implements MarkHandlers {
   onReceived({ isMention }: { readonly isMention: boolean }): void {
     const stored = this.#stored;
     if (stored?.isArchived !== true) return;
-    const level = notificationLevelAt(stored, Date.now()) ?? 'all';
+    const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     if (notifies(level, isMention)) this.#set({ isArchived: false });
   }
 

@@ -7,6 +7,7 @@ import {
   isCurrentMember,
   isInviteUsable,
 } from '../../../../shared/model.ts';
+import { wallNow } from '../../clock.ts';
 import type { Running } from '../user/running-group.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
@@ -24,7 +25,7 @@ export function obstacleToRecovery({ group, status }: Running): UncoveredGroup |
 
 /** The user's recovery invites that still admit. */
 export function recoveryInvitesIn({ peer }: Running): readonly InviteView[] {
-  const now = Date.now();
+  const now = wallNow();
   return peer.devices
     .invites()
     .filter((one) => one.device === 'recovery' && isInviteUsable(one, now));

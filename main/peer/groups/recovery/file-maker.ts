@@ -5,6 +5,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
@@ -34,7 +35,7 @@ export class FileMaker {
   /** Makes a file. Earlier files stay valid until {@link keep} is called. */
   async make(all: readonly Running[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
-    const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), Date.now()];
+    const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;

@@ -6,6 +6,7 @@ import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { isCurrentMember, isLive, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
+import { wallNow } from '../../clock.ts';
 import { parseDeviceLink } from '../../keys/invite.ts';
 import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import { withProvenance } from '../devices/device-note.ts';
@@ -42,7 +43,7 @@ export class Restorer {
   ): Promise<boolean> {
     const { data } = this.#deps.store;
     data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
-    data.restoring = { since: Date.now(), secret, retires, groups: {} };
+    data.restoring = { since: wallNow(), secret, retires, groups: {} };
     data.refused = [];
     return this.#join(groups, []);
   }
@@ -62,7 +63,7 @@ export class Restorer {
       const step = restoring.groups[running.id];
       if (step?.isDone === false) step.isDone = await this.#settle(running, step.invite, restoring);
     }
-    const isOver = Math.abs(Date.now() - restoring.since) > RESTORING_MS;
+    const isOver = Math.abs(wallNow() - restoring.since) > RESTORING_MS;
     if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
       data.restoring = null;
   }

@@ -14,7 +14,7 @@ import type {
 } from '../../../../shared/ipc/contract.ts';
 import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
-import { Alarm } from '../../clock.ts';
+import { Alarm, wallNow } from '../../clock.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
 import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
@@ -223,7 +223,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     if (ref === null) {
       void this.startScreen.propose();
     } else {
-      store.updateGroupLater(ref, { openedAt: Date.now() });
+      store.updateGroupLater(ref, { openedAt: wallNow() });
       this.startScreen.clearError();
     }
     this.#emitAppView();
@@ -316,7 +316,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */
   #awaitMuteEnd({ groups }: AppView): void {
     const end = Math.min(...groups.map(({ mutedUntil = Infinity }) => mutedUntil));
-    if (end !== Infinity) this.#cardsDue.within(Math.min(end - Date.now(), ALARM_MAX_MS));
+    if (end !== Infinity) this.#cardsDue.within(Math.min(end - wallNow(), ALARM_MAX_MS));
   }
 
   #emitAppView(): void {

@@ -2,6 +2,7 @@
 import { runtime } from '#platform/runtime';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { type Address, formatAddress } from '../../addresses.ts';
+import { wallNow } from '../../clock.ts';
 import type { ByteStream } from '../byte-stream.ts';
 import { IDLE_TIMEOUT_MS } from '../limits.ts';
 import { securePipe } from '../noise/secure-pipe.ts';
@@ -73,10 +74,10 @@ export class WebSocketTransport implements Transport {
    * it here makes the peer redial at once. The monotonic clock may stand still during sleep, so this reads the wall clock.
    */
   #watchForSuspension(): void {
-    let seenAt = Date.now();
+    let seenAt = wallNow();
     this.#watch = setInterval(() => {
-      const wasSuspended = Date.now() - seenAt > IDLE_TIMEOUT_MS;
-      seenAt = Date.now();
+      const wasSuspended = wallNow() - seenAt > IDLE_TIMEOUT_MS;
+      seenAt = wallNow();
       if (!wasSuspended) return;
       for (const abort of this.#opening) abort();
       for (const stream of this.#streams) stream.destroy();
