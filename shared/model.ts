@@ -230,7 +230,7 @@ export interface ReplicaStatus {
   readonly epoch: EpochPair;
   /** The newest voter set. */
   readonly voters: readonly PeerId[];
-  /** The active voter sets, newest last. During joint consensus there are two, and each needs a quorum. */
+  /** The active voter sets, newest last. During joint consensus there are two, and each needs a quorum. The JSON interface fixes the name. */
   readonly lists: readonly (readonly PeerId[])[];
   /** The commit index: the last final sequence number. */
   readonly commit: Seq;

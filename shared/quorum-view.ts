@@ -9,7 +9,7 @@ export interface QuorumView {
   /** Ids of all voters in the active voter sets. */
   readonly members: readonly PeerId[];
   /** The active voter sets, newest last; two during joint consensus. */
-  readonly lists: readonly (readonly PeerId[])[];
+  readonly voterSets: readonly (readonly PeerId[])[];
   readonly connected: readonly PeerId[];
   readonly absent: readonly PeerId[];
   /** The connected voters are a quorum of every active voter set. */
@@ -21,10 +21,13 @@ export interface QuorumView {
 }
 
 /** Whether these peers are a quorum of each voter set; false if there is none. */
-function isQuorumOfEach(some: readonly PeerId[], lists: readonly (readonly PeerId[])[]): boolean {
+function isQuorumOfEach(
+  some: readonly PeerId[],
+  voterSets: readonly (readonly PeerId[])[],
+): boolean {
   const there = new Set(some);
-  const voters = lists.map((list) => list.map((id) => ({ id })));
-  return lists.length > 0 && voters.every((list) => isQuorum(list, ({ id }) => there.has(id)));
+  const voters = voterSets.map((set) => set.map((id) => ({ id })));
+  return voterSets.length > 0 && voters.every((set) => isQuorum(set, ({ id }) => there.has(id)));
 }
 
 /** The status fields needed to evaluate the quorum. */
@@ -34,34 +37,34 @@ interface QuorumStatus extends Pick<PeerStatus, 'id' | 'lists' | 'stale'> {
 
 /** The quorum as this peer sees it. It counts itself, and each peer that it hears and does not suspect. */
 export function viewQuorum(status: QuorumStatus): QuorumView {
-  const { lists } = status;
+  const { lists: voterSets } = status;
   const heard = new Set(status.peers.filter(isLive).map((p) => p.id));
-  const members = ascending(new Set(lists.flat()));
+  const members = ascending(new Set(voterSets.flat()));
   const connected = members.filter((id) => id === status.id || heard.has(id));
   const absent = members.filter((id) => !connected.includes(id));
   // A stale peer needs another voter, and then any one will do where it would be a quorum by itself (S12).
   const lacksOther = status.stale === true && connected.every((id) => id === status.id);
-  const suffices = isQuorumOfEach(connected, lists);
+  const suffices = isQuorumOfEach(connected, voterSets);
   const complete = suffices && !lacksOther;
   return {
     members,
-    lists,
+    voterSets,
     connected,
     absent,
     isQuorum: complete,
-    anyOneOf: complete ? [] : absent.filter((id) => isQuorumOfEach([...connected, id], lists)),
-    wanted: complete ? [] : suffices ? absent : wantedOf({ connected, absent, lists }),
+    anyOneOf: complete ? [] : absent.filter((id) => isQuorumOfEach([...connected, id], voterSets)),
+    wanted: complete ? [] : suffices ? absent : wantedOf({ connected, absent, voterSets }),
   };
 }
 
-type VoterPresence = Pick<QuorumView, 'connected' | 'absent' | 'lists'>;
+type VoterPresence = Pick<QuorumView, 'connected' | 'absent' | 'voterSets'>;
 
 function wantedOf(presence: VoterPresence): readonly PeerId[] {
-  const { absent, lists } = presence;
+  const { absent, voterSets } = presence;
   // Voters that are in the same sets, and highest in the same sets, are interchangeable. So only one of each
   // equivalence class is tried, and there are few classes.
   const kindOf = (id: PeerId): string =>
-    lists.map((list) => (Math.max(...list) === id ? 2 : list.includes(id) ? 1 : 0)).join(' ');
+    voterSets.map((set) => (Math.max(...set) === id ? 2 : set.includes(id) ? 1 : 0)).join(' ');
   const examples = new Map(absent.map((id) => [kindOf(id), id]));
   const helping = new Set(
     [...examples].flatMap(([each, id]) => (canHelp(id, presence) ? each : [])),
@@ -70,9 +73,9 @@ function wantedOf(presence: VoterPresence): readonly PeerId[] {
 }
 
 /** Whether there is a set of absent voters that completes the quorum together with this one, but not without it. */
-function canHelp(id: PeerId, { connected, absent, lists }: VoterPresence): boolean {
+function canHelp(id: PeerId, { connected, absent, voterSets }: VoterPresence): boolean {
   const completes = (some: readonly PeerId[]): boolean =>
-    isQuorumOfEach([...connected, ...some], lists);
+    isQuorumOfEach([...connected, ...some], voterSets);
   const others = absent.filter((other) => other !== id);
   // Greedily remove the other absent voters while the rest, with this one, still complete the quorum; the remainder
   // shows whether this one is needed. With two voter sets the result depends on the order (one voter may serve both

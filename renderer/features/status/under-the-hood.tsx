@@ -90,8 +90,8 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
   );
 }
 
-function describeNeed({ lists, members }: QuorumView, status: PeerStatus): string {
-  if (lists.length > 1) return t.hood.neededOfBoth;
+function describeNeed({ members, voterSets }: QuorumView, status: PeerStatus): string {
+  if (voterSets.length > 1) return t.hood.neededOfBoth;
   const needed = Math.floor(members.length / 2) + 1;
   if (members.length % 2 === 1) return t.hood.needed(needed);
   return t.hood.neededOr(needed, needed - 1, withId(status, Math.max(...members)));
