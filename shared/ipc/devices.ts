@@ -1,4 +1,5 @@
 /** The IPC data types for the user's own devices: the list, and both sides of linking (docs/devices.md). */
+import type { GroupRef } from './contract.ts';
 
 /** Names one installation of the app, or one browser, in all groups. Only the user's own devices know it. */
 export type DeviceId = string;
@@ -19,8 +20,8 @@ export interface DeviceView {
   readonly isOnline: boolean;
   /** When the device was linked or first seen here, milliseconds since 1970; null if unknown. */
   readonly linkedAt: number | null;
-  /** The names of the device's groups. */
-  readonly groups: readonly string[];
+  /** The device's groups. Their names need not differ. */
+  readonly groups: readonly { readonly ref: GroupRef; readonly name: string }[];
   /** The number of groups that the device is invited to and has not joined yet. */
   readonly awaited: number;
   /** The devices that the listed device has linked, transitively. Never includes the local device. */

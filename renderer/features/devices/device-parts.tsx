@@ -15,7 +15,9 @@ export function deviceFacts(device: DeviceView): string {
   const { awaited, groups, isOnline, isSelf, kind, linkedAt } = device;
   const words = t.devices;
   const where =
-    kind === null ? words.onlyIn(groups.map(sanitizeLine)) : words.inGroups(groups.length);
+    kind === null
+      ? words.onlyIn(groups.map(({ name }) => sanitizeLine(name)))
+      : words.inGroups(groups.length);
   const facts = [
     kind !== null && words.kinds[kind],
     !isSelf && isOnline && words.online,

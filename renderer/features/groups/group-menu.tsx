@@ -95,12 +95,17 @@ function ContentItems() {
 
 function GroupItems({ group }: { readonly group: GroupCard }) {
   const { ref } = group;
-  const { openDialog } = useActions();
+  const { openDialog, selectGroup } = useActions();
   const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
   const { exports } = useCapabilities();
   const canImport = useChat((state) => isCommandEnabled(state, 'import'));
   const isOpen = group.state === 'open';
+  const askToLeave = (): void => {
+    // The dialog's warnings need the members, which the window knows for the selected group only.
+    if (!isSelected) void selectGroup({ group: ref });
+    ask('leave-group');
+  };
   return (
     <>
       {isOpen && group.isDirect !== true && (
@@ -123,7 +128,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
         Icon={LogOut}
         label={group.isDirect === true ? t.direct.leave : t.group.leave}
         isDestructive
-        onClick={() => ask('leave-group')}
+        onClick={askToLeave}
       />
     </>
   );
@@ -210,12 +215,14 @@ export function GroupDialog(props: {
 function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const { leaveGroup } = useActions();
-  // Member status is known only for the selected group.
+  // Null until the group's selection has taken effect.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
   const company = status === null ? 'here' : otherMembersPresence(status);
   const isRemoved = removerIn(status) !== null;
   const isOnOtherDevices = useChat(({ app }) =>
-    app.devices?.list.some(({ groups, isSelf }) => !isSelf && groups.includes(group.name)),
+    app.devices?.list.some(
+      ({ groups, isSelf }) => !isSelf && groups.some(({ ref }) => ref === group.ref),
+    ),
   );
   const usual = group.isDirect === true ? t.direct.leaving : t.leaving;
   const words = isRemoved ? t.leaving.removed : usual;

@@ -155,7 +155,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   await until(() => expect(desktop.card('Plant').notificationLevel).toBe('off'));
   expect(desktop.view.list.find((one) => one.id === id)).toMatchObject({
     name: 'Phone',
-    groups: ['Choir'],
+    groups: [{ name: 'Choir' }],
   });
 
   await phone.start();

@@ -33,7 +33,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       isSelf: id === state.self.id,
       isOnline: places.some(({ member, status }) => isConnected(status, member.key)),
       linkedAt: profile?.linkedAt ?? null,
-      groups: places.map(({ group }) => group.card().name),
+      groups: places.map(({ group }) => ({ ref: group.ref, name: group.card().name })),
       awaited: awaited.filter((each) => each === id).length,
       descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
       isVouched: known?.isVouched === true || ancestors.includes(id),

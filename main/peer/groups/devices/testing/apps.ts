@@ -258,7 +258,9 @@ export async function untilInStep(...apps: readonly TestApp[]): Promise<void> {
     for (const app of apps) {
       expect(app.groupNames).toEqual(groups);
       const listed = app.view.list.filter(({ name }) => apps.some((one) => one.name === name));
-      expect(listed.map((one) => one.groups.toSorted())).toEqual(apps.map(() => groups));
+      expect(listed.map((one) => one.groups.map(({ name }) => name).sort())).toEqual(
+        apps.map(() => groups),
+      );
     }
   });
   for (const app of apps) await app.untilSettled(...groups);
