@@ -1,6 +1,6 @@
 /**
  * Repository conventions that no linter checks: no leftover markers, an opening comment in every module and protocol
- * script, valid links between pages, a true tree in ARCHITECTURE.md, bounded folder sizes, and frozen migrations.
+ * script, valid links and paths, a true tree in ARCHITECTURE.md, bounded folder sizes, and frozen migrations.
  */
 import { createHash } from 'node:crypto';
 import { execFileSync } from 'node:child_process';
@@ -112,17 +112,29 @@ test('relative links and anchors in Markdown pages resolve', () => {
   expect(broken).toEqual([]);
 });
 
-test('every test file that a page or a comment names exists', () => {
-  const exists = (name: string): boolean => files.some((file) => `/${file}`.endsWith(`/${name}`));
-  const missing = text.flatMap((file) => {
-    const isPage = file.endsWith('.md');
-    const lines = read(file)
-      .split('\n')
-      .filter((line) => isPage || /^\s*(?:\/?\*|\/\/)/.test(line));
-    const names = lines.flatMap((line) => line.match(/(?<![*\w.-])\w[\w./-]*\.test\.tsx?/g) ?? []);
-    return names.filter((name) => !exists(name)).map((name) => `${file} ${name}`);
-  });
-  expect(missing).toEqual([]);
+test('every source file or folder that a page or a comment names exists', () => {
+  const file = /(?<![\w*./:@<>}$…-])[\w.][\w./-]*\.(?:tsx?|mjs|css|md)\b/;
+  const folder =
+    /(?<![\w*./:@<>}$-])(?:main|shared|renderer|preload|web|e2e|bench|scripts|teaching|docs)\/[\w/-]*(?![\w./*-])/;
+  const path = new RegExp(`${file.source}|${folder.source}`, 'g');
+  // A path may leave out its first folders. Ignored files are generated, and `NAME` is a placeholder.
+  const known = [...files, ...read('.gitignore').split('\n')].map((one) => `/${one}/`).join('\n');
+  const exists = (name: string): boolean =>
+    name.includes('NAME') || known.includes(join('/', name, '/').replaceAll('\\', '/'));
+  const named = text
+    // Migrations and test data are frozen.
+    .filter((one) => !/\/migrations\/\d|\/testdata\/(?!README)/.test(one))
+    .flatMap((one) =>
+      read(one)
+        .split('\n')
+        .map((line) =>
+          one.endsWith('.md') ? line : /(?:^\s*\{?\/?\*|(?:^|\s)\/\/ ).*/.exec(line)?.[0],
+        )
+        .flatMap((words) => words?.match(path) ?? [])
+        .map((name) => ({ in: one, name: /^\.\.?\//.test(name) ? join(one, '..', name) : name })),
+    );
+  expect(named.length).toBeGreaterThan(100);
+  expect(named.filter(({ name }) => !exists(name))).toEqual([]);
 });
 
 /** The anchors of a page's headings, as GitHub derives them. */
