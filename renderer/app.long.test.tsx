@@ -30,7 +30,7 @@ import {
   waitingMessage,
 } from './testing/samples.ts';
 import { dayOf } from './text/dates.ts';
-import { daysAfter, typedDay } from './text/month.ts';
+import { daysAfter, isoDateOf } from './text/month.ts';
 
 afterEach(cleanup);
 
@@ -1120,7 +1120,7 @@ describe('searching', () => {
     expect(days.contains(document.activeElement)).toBe(true);
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Yesterday');
     await userEvent.keyboard('{Enter}');
-    const yesterday = typedDay(daysAfter(dayOf(Date.now()), -1));
+    const yesterday = isoDateOf(daysAfter(dayOf(Date.now()), -1));
     expect(asked(fake, 'search').at(-1)).toMatchObject({ query: yesterday });
     await userEvent.click(screen.getByRole('button', { name: 'Go to a day' }));
     await userEvent.keyboard('{Escape}');

@@ -7,14 +7,14 @@ import { createRoot } from 'react-dom/client';
 import { must } from '../shared/assert.ts';
 import { App } from './app.tsx';
 import { findBridge } from './bridge.ts';
-import { restCaret } from './resting-caret.ts';
+import { stopCaretWhenIdle } from './resting-caret.ts';
 import { createChatStore } from './store/chat-store.ts';
 import { ChatProvider } from './store/store-context.tsx';
 
 const bridge = must(findBridge(), 'the preload’s bridge; this page works in the app’s window only');
 const root = must(document.querySelector('#root'), 'the root element of index.html');
 
-restCaret(document.documentElement);
+stopCaretWhenIdle(document.documentElement);
 createRoot(root).render(
   <ChatProvider chat={createChatStore(bridge)}>
     <App />

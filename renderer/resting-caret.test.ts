@@ -1,6 +1,6 @@
 /** Tests of the caret's idle timeout, with fake timers. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { BLINKS_MS, restCaret } from './resting-caret.ts';
+import { BLINKS_MS, stopCaretWhenIdle } from './resting-caret.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -13,7 +13,7 @@ test('the caret stops blinking when idle, and resumes on the next key', () => {
     vi.advanceTimersByTime(ms);
     return root.hasAttribute('data-caret-rests');
   };
-  restCaret(root);
+  stopCaretWhenIdle(root);
   expect(restsAfter('focusin', BLINKS_MS)).toBe(true);
   expect(restsAfter('keydown', BLINKS_MS - 1)).toBe(false);
   expect(restsAfter('keydown', BLINKS_MS - 1)).toBe(false);

@@ -7,7 +7,7 @@
 export const BLINKS_MS = 10_000;
 
 /** Sets `data-caret-rests` on the root element after {@link BLINKS_MS} of inactivity; base.css stops the blinking. */
-export function restCaret(root: HTMLElement): void {
+export function stopCaretWhenIdle(root: HTMLElement): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const blink = (): void => {
     root.toggleAttribute('data-caret-rests', false);

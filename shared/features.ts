@@ -74,7 +74,7 @@ export function asLearner(features: Features): Features {
   return (features | (1 << IS_LEARNER)) >>> 0;
 }
 
-export function saysLearner(features: Features): boolean {
+export function hasLearnerFlag(features: Features): boolean {
   return hasFeature(features, IS_LEARNER);
 }
 

@@ -30,7 +30,7 @@ export function isInClosedTopic(state: ChatState): boolean {
   return shownTopic(state)?.isClosed === true && state.draftTarget?.kind !== 'edit';
 }
 
-export function topicsHere({ app }: ChatState): TopicUnreadState {
+export function unreadByTopic({ app }: ChatState): TopicUnreadState {
   return selectedGroup(app)?.topics ?? NOTHING_HERE;
 }
 

@@ -1,7 +1,7 @@
 /** Tests of the calendar's date arithmetic. */
 import { afterEach, expect, test } from 'vitest';
 import { setAppLanguage } from '../../shared/i18n/texts.ts';
-import { daysAfter, monthsAfter, typedDay, weeksAround } from './month.ts';
+import { daysAfter, monthsAfter, isoDateOf, weeksAround } from './month.ts';
 
 const day = (month: number, date: number, year = 2026): number =>
   new Date(year, month - 1, date).getTime();
@@ -15,7 +15,7 @@ test.each([
 ])('in %s the first week around 24 December 2026 begins on %s', (place, first) => {
   setAppLanguage('system', place);
   const weeks = weeksAround(day(12, 24));
-  expect(typedDay(weeks[0]?.[0] ?? 0)).toBe(first);
+  expect(isoDateOf(weeks[0]?.[0] ?? 0)).toBe(first);
   const all = weeks.flat();
   expect(all).toHaveLength(42);
   expect(all).toContain(day(12, 31));
@@ -25,5 +25,5 @@ test('adding days or months yields a valid date', () => {
   expect(daysAfter(day(12, 31), 1)).toBe(day(1, 1, 2027));
   expect(monthsAfter(day(3, 31), -1)).toBe(day(2, 28));
   expect(monthsAfter(day(12, 24), 1)).toBe(day(1, 24, 2027));
-  expect(typedDay(day(3, 1))).toBe('2026-03-01');
+  expect(isoDateOf(day(3, 1))).toBe('2026-03-01');
 });

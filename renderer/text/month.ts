@@ -38,7 +38,7 @@ export function isSameMonth(a: number, b: number): boolean {
 }
 
 /** A day in the search syntax: `2026-12-24`. */
-export function typedDay(day: number): string {
+export function isoDateOf(day: number): string {
   const date = new Date(day);
   const parts = [date.getFullYear(), date.getMonth() + 1, date.getDate()];
   return parts.map((part) => String(part).padStart(2, '0')).join('-');

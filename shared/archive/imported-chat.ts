@@ -1,11 +1,11 @@
 /** The result of reading an export, before the user has confirmed it. */
 import type { Archive } from './archive.ts';
-import type { Reading } from './readings.ts';
+import type { TimestampReading } from './readings.ts';
 
 export interface ImportedChat {
   readonly archive: Archive;
   /** How the timestamps were read; null if the format leaves no choice. */
-  readonly reading: Pick<Reading, 'order' | 'guess'> | null;
+  readonly reading: Pick<TimestampReading, 'order' | 'guess'> | null;
   /** Line numbers of the export that the user is told about. */
   readonly doubts: {
     /** Lines that are not in the archive. */

@@ -13,7 +13,7 @@ const ORDERS = {
 } as const;
 export type DateOrder = keyof typeof ORDERS;
 
-export interface Reading {
+export interface TimestampReading {
   readonly order: DateOrder;
   /** An unknown word that this reading takes for “PM” or for “AM”; null if the clock is certain. */
   readonly guess: { readonly word: string; readonly isAfternoon: boolean } | null;
@@ -27,7 +27,7 @@ const FIRST_DAY = '2009-01-01';
 /** Real exports step back now and then (travel, late notices), so a few steps back rule out no reading. */
 const STEPS_BACK_TOLERATED = 2;
 
-interface Clock extends Pick<Reading, 'guess'> {
+interface Clock extends Pick<TimestampReading, 'guess'> {
   readonly hourOf: (timestamp: Timestamp) => number | null;
 }
 
@@ -35,13 +35,13 @@ interface Clock extends Pick<Reading, 'guess'> {
 export function readingsOf(
   timestamps: readonly Timestamp[],
   latestDay: LocalDay,
-): readonly Reading[] {
+): readonly TimestampReading[] {
   const shape = ownShape(timestamps.map((one) => one.shape));
   const usual = timestamps.filter((one) => one.shape === shape);
   const dates = usual.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
   const clocks = clocksOf(usual);
   return likelyOrders(dates, latestDay).flatMap(({ dayOf, order }) =>
-    clocks.map(({ guess, hourOf }): Reading => {
+    clocks.map(({ guess, hourOf }): TimestampReading => {
       const timeOf = (timestamp: Timestamp): LocalTime | null => {
         if (timestamp.shape !== shape || timestamp.minute > 59) return null;
         const [day, hour] = [dayOf(timestamp.date), hourOf(timestamp)];

@@ -6,7 +6,7 @@
 import { lazy } from '../lazy.ts';
 import { archivedName, NAME_LENGTH_MAX } from './archive.ts';
 import {
-  type Authored,
+  type AuthoredText,
   isSystemText,
   type RawMessage,
   startsWithMark,
@@ -87,12 +87,12 @@ export class WhatsAppAuthors {
     if (!message.isMarked && isSystemText(after, message.isIphone)) head.proven.add(label);
   }
 
-  split(message: RawMessage): Authored {
+  split(message: RawMessage): AuthoredText {
     const { rest } = message;
     const [name, text] = this.#firstCut(message);
     const head = this.#heads.get(name);
     if (head === undefined) return { author: '', text: rest, isDoubtful: false };
-    const verdict = this.#verdictOn(head);
+    const verdict = this.#classifyPushEndpoint(head);
     const [label, after] = verdict.labels.size > 0 ? this.#cut(text) : ['', text];
     const isLabelled = verdict.labels.has(label);
     // `Choir: Ada left`
@@ -106,7 +106,7 @@ export class WhatsAppAuthors {
     return { author: this.#nameOf(author), text: isLabelled ? after : text, isGroup, isDoubtful };
   }
 
-  #verdictOn(head: Head): Verdict {
+  #classifyPushEndpoint(head: Head): Verdict {
     const known = this.#verdicts.get(head);
     if (known !== undefined) return known;
     const parts = head.name.split(' ');
@@ -121,7 +121,7 @@ export class WhatsAppAuthors {
     const endsInName = parts.some((_, at) => {
       const other = at > 0 ? this.#heads.get(parts.slice(at).join(' ')) : undefined;
       if (other === undefined || head.labels.size > 0) return false;
-      const { isPrefix, labels } = this.#verdictOn(other);
+      const { isPrefix, labels } = this.#classifyPushEndpoint(other);
       return (isPrefix && beginsWithName) || head.plain.every((text) => beginsWith(labels, text));
     });
     const names = namesUnder(head);

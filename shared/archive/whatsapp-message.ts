@@ -39,7 +39,7 @@ export interface RawMessage {
   readonly isMarked: boolean;
 }
 
-export interface Authored {
+export interface AuthoredText {
   /** Empty for a notice. */
   readonly author: string;
   readonly text: string;
@@ -70,7 +70,7 @@ export class WhatsAppMessages {
 
   read(
     { isIphone, isMarked }: RawMessage,
-    { author, isGroup = false, text: raw }: Authored,
+    { author, isGroup = false, text: raw }: AuthoredText,
   ): Omit<ArchivedMessage, 'time'> {
     const text = raw.replaceAll(STEERING, '').trimEnd();
     const isFirst = this.#isFirst;

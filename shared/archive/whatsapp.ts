@@ -9,7 +9,7 @@ import {
 } from './archive.ts';
 import type { LocalDay, LocalTime } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';
-import { type Reading, readingsOf } from './readings.ts';
+import { type TimestampReading, readingsOf } from './readings.ts';
 import { splitTimestamp, type Timestamp } from './timestamp.ts';
 import { WhatsAppAuthors } from './whatsapp-authors.ts';
 import { type RawMessage, startsWithMark, WhatsAppMessages } from './whatsapp-message.ts';
@@ -117,7 +117,7 @@ function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySe
 /** Joins each block that is no message in this reading to the message above. */
 async function messagesOf(
   { blocks, pasted, preamble }: Export,
-  reading: Reading,
+  reading: TimestampReading,
   pause: () => Promise<void>,
 ) {
   const messages: DatedMessage[] = [];
@@ -160,7 +160,7 @@ async function messagesOf(
 
 async function chatOf(
   file: Export,
-  reading: Reading,
+  reading: TimestampReading,
   { fileName, pause }: WhatsAppOptions,
 ): Promise<Result<ImportedChat, ArchiveError>> {
   const found = await messagesOf(file, reading, pause);

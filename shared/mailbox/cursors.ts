@@ -14,7 +14,7 @@ export const TICK_MS = 1_000;
 const KEY_DIGITS = 8;
 
 /** The keys that the relays are asked for. */
-export interface Watch {
+export interface WatchedKeys {
   readonly relays: readonly string[];
   readonly authors: readonly string[];
   readonly tags: readonly string[];
@@ -46,13 +46,13 @@ export class Cursors {
   readonly #readings = new Map<string, Reading>();
   /** The events whose letters still lack a fragment: no cursor passes them. */
   readonly #held = new Map<string, StoredEvent>();
-  #watch: Watch = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch: WatchedKeys = { relays: [], authors: [], tags: [], invites: [], welcome: null };
 
   constructor(state: MailState) {
     this.#state = state;
   }
 
-  watch(watch: Watch): void {
+  watch(watch: WatchedKeys): void {
     const before = new Set([...this.#watch.authors, ...this.#watch.tags]);
     this.#watch = watch;
     if ([...watch.authors, ...watch.tags].every((key) => before.has(key))) return;

@@ -13,14 +13,14 @@ const EVENTS_MAX = 5_000;
 const DEPOSITS_MAX = 2_000;
 
 /** What a letter holds, and for whom. */
-export type Contents = Omit<Deposit, 'createdAt' | 'event' | 'relay'>;
+export type LetterContents = Omit<Deposit, 'createdAt' | 'event' | 'relay'>;
 
 interface Sighting {
   readonly id: string;
   createdAt: number;
   readonly relays: Set<string>;
   /** Null until the event's letter is read. */
-  letter: { readonly contents: Contents; readonly events: readonly Sighting[] } | null;
+  letter: { readonly contents: LetterContents; readonly events: readonly Sighting[] } | null;
 }
 
 export function isOnRelay({ createdAt, relay }: Deposit, wall: number): boolean {
@@ -47,14 +47,14 @@ export class Deposits {
   }
 
   /** Records that the events `ids` make up one letter with these contents. */
-  opened(ids: readonly string[], contents: Contents): void {
+  opened(ids: readonly string[], contents: LetterContents): void {
     const events = ids.map((id) => this.#sighting(id));
     for (const event of events) event.letter = { contents, events };
     if (events[0] !== undefined) this.#deposit(events[0]);
   }
 
   /** Notes records that others have posted, in envelopes that this peer can't open. */
-  assume(contents: Contents): void {
+  assume(contents: LetterContents): void {
     this.#add({ ...contents, relay: null, event: '', createdAt: 0 });
   }
 

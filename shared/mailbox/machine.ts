@@ -12,7 +12,7 @@ import {
 } from '../push/section.ts';
 import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
-import { type Contents, Deposits } from './deposits.ts';
+import { type LetterContents, Deposits } from './deposits.ts';
 import { DEVICES_MAX } from './directory.ts';
 import { type Letter, recipientOf, recordsIn } from './letter.ts';
 import { lacksSubscription, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
@@ -190,7 +190,7 @@ export class MailMachine {
     return true;
   }
 
-  #contentsOf(letter: LetterFacts, final: Seq): Contents {
+  #contentsOf(letter: LetterFacts, final: Seq): LetterContents {
     const { recipients, run, sender, sentAt, welcome } = letter;
     const first = (run?.prev.seq ?? 0) + 1;
     const last = Math.min(first - 1 + (run?.entries.length ?? 0), final);
@@ -207,7 +207,7 @@ export class MailMachine {
     };
   }
 
-  #noteStored(letter: LetterFacts, events: readonly string[], contents: Contents): void {
+  #noteStored(letter: LetterFacts, events: readonly string[], contents: LetterContents): void {
     if (contents.ids.length === 0 && contents.runs.length === 0) return;
     this.#deposits.opened(events, contents);
     if (letter.welcome === null) return;

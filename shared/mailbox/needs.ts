@@ -4,7 +4,7 @@ import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
 import { isOnRelay } from './deposits.ts';
 import { recipientOf } from './letter.ts';
-import { listsOf } from './overlap.ts';
+import { relayListsOf } from './overlap.ts';
 import {
   CLOCK_ERROR_MS,
   type Correspondent,
@@ -108,7 +108,7 @@ export class Needs {
     const all = [...group.relays, ...group.replaced.flatMap(({ relays }) => relays)];
     this.#addresses = new Map(all.map((relay) => [relay, group.addressOf(relay)]));
     this.#readers = group.absent.flatMap((device) =>
-      listsOf(state, group, device).map((relays) => this.#readerOf(device, relays, wall)),
+      relayListsOf(state, group, device).map((relays) => this.#readerOf(device, relays, wall)),
     );
   }
 

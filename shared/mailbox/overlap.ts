@@ -14,7 +14,11 @@ function listsOfLink(group: GroupView, madeAt: number): RelayList[] {
 }
 
 /** The lists of which a device reads one, `group.relays` itself first. It may have later choices than its receipt shows. */
-export function listsOf(state: MailState, group: GroupView, device: Device): readonly RelayList[] {
+export function relayListsOf(
+  state: MailState,
+  group: GroupView,
+  device: Device,
+): readonly RelayList[] {
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;
   const known = state.members[key];
@@ -32,6 +36,6 @@ export function listsOf(state: MailState, group: GroupView, device: Device): rea
 /** The current relays, and the replaced ones that another device or an open invite's link may still use. */
 export function relaysInUse(state: MailState, group: GroupView): RelayList {
   const others = group.devices.filter(({ member }) => member.key !== group.self);
-  const lists = others.flatMap((device) => listsOf(state, group, device));
+  const lists = others.flatMap((device) => relayListsOf(state, group, device));
   return [...new Set([...listsOfLink(group, group.oldestInviteAt), ...lists].flat())];
 }

@@ -24,7 +24,7 @@ export function sizeOf({ body }: Message): number {
   return body.length + FRAMING_BYTES;
 }
 
-export interface Space {
+export interface LetterBudget {
   /** Bytes for due items. The first one is taken whatever its size. */
   readonly bytes: number;
   /** Repeats fill the letter up to this size. */
@@ -46,7 +46,7 @@ export interface Selection {
 export function selectMail(
   entries: readonly Planned<Entry>[],
   messages: readonly Planned<Message>[],
-  space: Space,
+  space: LetterBudget,
 ): Selection | null {
   let used = 0;
   const take = ({ item }: Planned<Message>, limit: number): boolean => {

@@ -7,7 +7,7 @@ import type { RingDuty } from '../push/ringer.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
-import { type Selection, selectMail, type Space, type Urgency } from './plan.ts';
+import { type Selection, selectMail, type LetterBudget, type Urgency } from './plan.ts';
 import type { Device, GroupView, MailState, Now } from './state.ts';
 
 /** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
@@ -60,7 +60,7 @@ export interface Situation {
   readonly isFlushing: boolean;
   /** The state of each relay in `MailMachine.relays`. */
   readonly relays: readonly RelayView[];
-  readonly space: Space;
+  readonly space: LetterBudget;
 }
 
 export type Job = { readonly task: MailTask; readonly relays: readonly string[] } & (

@@ -96,7 +96,7 @@ function leaf({ children, content, info, type }: Token): readonly TextNode[] {
         },
       ];
     default:
-      return linked(content);
+      return linkify(content);
   }
 }
 
@@ -110,7 +110,7 @@ const AROUND_ADDRESSES = new RegExp(
 );
 
 /** Linkifies URLs, keeping their full typed text. */
-export function linked(text: string): readonly TextNode[] {
+export function linkify(text: string): readonly TextNode[] {
   const nodes: TextNode[] = [];
   let at = 0;
   const seen = text.replaceAll(AROUND_ADDRESSES, (character) => ' '.repeat(character.length));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { verdictOn } from './services.ts';
+import { classifyPushEndpoint } from './services.ts';
 
 test.each([
   ['https://fcm.googleapis.com/fcm/send/a:APA91b-_', 'known'],
@@ -17,8 +17,10 @@ test.each([
   ['https://fcm.googleapis.com.site.invalid/wp/a', 'forbidden'],
   ['https://site.invalid/web.push.apple.com/a', 'forbidden'],
 ])('%s is %s, and forbidden in a test run', (endpoint, verdict) => {
-  expect(verdictOn(new URL(endpoint), '')).toBe(verdict);
-  expect(verdictOn(new URL(endpoint), process.env['LOCKSTEP_PUSH'] ?? '')).toBe('forbidden');
+  expect(classifyPushEndpoint(new URL(endpoint), '')).toBe(verdict);
+  expect(classifyPushEndpoint(new URL(endpoint), process.env['LOCKSTEP_PUSH'] ?? '')).toBe(
+    'forbidden',
+  );
 });
 
 test.each([
@@ -27,5 +29,7 @@ test.each([
   ['https://b.invalid@c.invalid/any', 'forbidden'],
   ['https://web.push.apple.com/a', 'forbidden'],
 ])('with origins in the setting, %s is %s', (endpoint, verdict) => {
-  expect(verdictOn(new URL(endpoint), 'https://a.invalid, https://b.invalid')).toBe(verdict);
+  expect(classifyPushEndpoint(new URL(endpoint), 'https://a.invalid, https://b.invalid')).toBe(
+    verdict,
+  );
 });

@@ -17,7 +17,7 @@ export function originOf(url: string): string | null {
  * Takes the parsed URL that will be requested, in which every `..` is resolved. `setting` is `LOCKSTEP_PUSH`: empty for the
  * known services, or else the only origins to contact, separated by commas. So `off`, like any malformed value, allows none.
  */
-export function verdictOn(
+export function classifyPushEndpoint(
   { href }: { readonly href: string },
   setting: string,
 ): 'known' | 'own' | 'forbidden' {

@@ -21,7 +21,7 @@ export interface NumberedMessage {
 }
 
 /** One peer has lost contact with another. */
-export interface Silence {
+export interface ContactLoss {
   readonly at: number;
   readonly peer: PeerId;
   readonly about: PeerId;
@@ -77,7 +77,7 @@ export type NarrativeContent =
       readonly how: ConnectionCondition;
     }
   | { readonly kind: 'noted'; readonly text: string }
-  | { readonly kind: 'silence'; readonly silences: readonly Silence[] }
+  | { readonly kind: 'silence'; readonly silences: readonly ContactLoss[] }
   /** A peer starts an election. */
   | { readonly kind: 'stood'; readonly bids: readonly NarratedCandidacy[] }
   /** A higher peer answers that it is a candidate itself. */

@@ -11,7 +11,7 @@ import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
   type NarrativeItem,
   type NumberedMessage,
-  type Silence,
+  type ContactLoss,
   candidatesOf,
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
@@ -307,7 +307,7 @@ function tellLeader(
 }
 
 /** Peers that lost contact with the same peers share a sentence. */
-function tellSilence(silences: readonly Silence[], nameOf: NameOf): string {
+function tellSilence(silences: readonly ContactLoss[], nameOf: NameOf): string {
   const missing = new Map<number, number[]>();
   for (const { peer, about } of silences) missing.set(peer, [...(missing.get(peer) ?? []), about]);
   const groups = new Map<string, { readonly who: number[]; readonly about: readonly number[] }>();

@@ -3,7 +3,7 @@
  * or logs. A request is a POST of a JSON array of `SealedPush`, and its answer a JSON array of `PushStatus`.
  */
 import * as v from 'valibot';
-import { verdictOn } from '../../shared/push/services.ts';
+import { classifyPushEndpoint } from '../../shared/push/services.ts';
 import {
   PUSH_BYTES_MAX,
   PUSH_HEADERS,
@@ -14,7 +14,7 @@ import {
 import { err, ok, type Result } from '../../shared/result.ts';
 
 export interface ForwarderEnv {
-  /** Origins that replace the known push services: see {@link verdictOn}. */
+  /** Origins that replace the known push services: see {@link classifyPushEndpoint}. */
   readonly LOCKSTEP_PUSH?: string | undefined;
 }
 
@@ -113,7 +113,7 @@ async function post(
   timeoutMs: number,
 ): Promise<PushStatus> {
   const url = URL.canParse(endpoint) ? new URL(endpoint) : null;
-  if (url === null || verdictOn(url, setting) === 'forbidden') return 'forbidden';
+  if (url === null || classifyPushEndpoint(url, setting) === 'forbidden') return 'forbidden';
   try {
     const response = await fetch(url, {
       method: 'POST',

@@ -69,7 +69,7 @@ export type PageMessage =
   | { readonly kind: 'history-decided'; readonly group: GroupRef; readonly isWanted: boolean };
 
 /** Why the chat cannot run in this tab. */
-export type Obstacle =
+export type TabObstacle =
   | { readonly kind: 'other-tab' | 'bad-parcel' }
   | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
 
@@ -78,7 +78,7 @@ export type WorkerMessage =
   | { readonly kind: 'started'; readonly retention: Retention }
   /** An earlier release has handed this storage's groups over, so it runs no peer. */
   | { readonly kind: 'retired' }
-  | { readonly kind: 'stopped'; readonly obstacle: Obstacle }
+  | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }
   | { readonly kind: 'webrtc'; readonly command: HostCommand }
   | { readonly kind: 'event'; readonly event: RendererEvent }
   | { readonly kind: 'answer'; readonly id: number; readonly value: unknown }

@@ -3,7 +3,7 @@
  * installed beside it, and waits until the user takes the update or all tabs have closed. It touches none of the user's
  * data. It also shows pushes and receives shares.
  */
-import { keepShare } from './share-target.ts';
+import { storeShare } from './share-target.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /** From build/web-peer.ts: the files of the first load, with the page's script first, and those loaded on demand. */
@@ -116,6 +116,7 @@ self.addEventListener('message', (event) =>
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);
   const url = origin + pathname.replace(/index\.html$/, '');
-  if (url === scope && event.request.method === 'POST') event.respondWith(keepShare(event.request));
+  if (url === scope && event.request.method === 'POST')
+    event.respondWith(storeShare(event.request));
   else if (url === scope || FILES.has(url)) event.respondWith(serve(url));
 });

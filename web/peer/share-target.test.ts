@@ -1,6 +1,6 @@
 /** What becomes of the form that another app shares. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { keepShare, takeShare } from './share-target.ts';
+import { storeShare, takeShare } from './share-target.ts';
 
 const PAGE = 'https://site.invalid/app/';
 const LINK = 'https://lake.invalid/';
@@ -21,7 +21,7 @@ async function share(fields: Record<string, string | File> | string, room = Infi
   const form = new FormData();
   for (const [name, value] of Object.entries(fields)) form.append(name, value);
   const body = typeof fields === 'string' ? fields : form;
-  const answer = await keepShare(new Request(PAGE, { method: 'POST', body }));
+  const answer = await storeShare(new Request(PAGE, { method: 'POST', body }));
   expect([answer.status, answer.headers.get('location')]).toEqual([303, PAGE]);
   return takeShare();
 }

@@ -12,7 +12,7 @@ export interface Share {
 }
 
 /** Replaces a share that no page has taken, and leads to the page. */
-export async function keepShare(request: Request): Promise<Response> {
+export async function storeShare(request: Request): Promise<Response> {
   const keep = async (form: FormData): Promise<void> =>
     (await caches.open(SHARE)).put(SHARE, new Response(form));
   await request

@@ -12,7 +12,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
-import { uncommittedIn } from '../../peer/node/history.ts';
+import { uncommittedOnDisk } from '../../peer/node/history.ts';
 import { readDetached } from '../../peer/node/recent/detached-file.ts';
 import { describeStale } from '../../peer/assembly/stale-folder.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
@@ -118,7 +118,7 @@ async function logOnDisk(folder: string): Promise<Result<OpenLog, string>> {
   const signatures = new RecordVerifier(groupOf(roots).origin);
   const detached = await readDetached(folder);
   const logged = new Set(await store.findIds(detached.map(({ id }) => id)));
-  const messages = [...uncommittedIn(durable), ...detached.filter(({ id }) => !logged.has(id))];
+  const messages = [...uncommittedOnDisk(durable), ...detached.filter(({ id }) => !logged.has(id))];
   return ok({
     group: groupOf(roots),
     commit,

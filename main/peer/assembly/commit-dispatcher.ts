@@ -9,7 +9,7 @@ import type { DeviceDeletions } from '../node/commands/device-deletions.ts';
 import type { ListCommands } from '../node/commands/list-commands.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 import type { OwnAdditions } from '../node/commands/own-additions.ts';
-import { type History, uncommittedIn } from '../node/history.ts';
+import { type History, uncommittedOnDisk } from '../node/history.ts';
 import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
 import type { ForkOffers } from '../node/membership/fork-offers.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
@@ -138,7 +138,7 @@ export class CommitDispatcher {
         for (const entry of entries) this.#applyCommitted(entry, 'replay');
       }
     }
-    const pending = uncommittedIn(durable);
+    const pending = uncommittedOnDisk(durable);
     const detached = await this.#deps.detached.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);

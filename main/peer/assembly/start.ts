@@ -25,7 +25,7 @@ import type { LogStore } from '../storage/log-store.ts';
 import type { Greetings } from '../node/commands/greetings.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
 import { type MetadataStore, NO_PORT } from '../node/folder-metadata.ts';
-import { type History, uncommittedIn } from '../node/history.ts';
+import { type History, uncommittedOnDisk } from '../node/history.ts';
 import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
@@ -163,7 +163,7 @@ export class Startup {
 
   async *#fileRecords(durable: DurableState): AsyncIterable<readonly Message[]> {
     yield* this.#deps.history.all('files', durable.commitIndex);
-    yield uncommittedIn(durable);
+    yield uncommittedOnDisk(durable);
     yield this.#deps.detached.all();
   }
 

@@ -9,7 +9,7 @@ import { isManifestOf } from './integrity.ts';
 import { type KnownFile, largest } from './known-file.ts';
 import type { DiskQuota } from './disk-quota.ts';
 import type { BlobStore, BlobWriteResult } from './blob-store.ts';
-import { footprintOf, NO_SHARE, QuotaUsage } from './usage.ts';
+import { diskUsageOf, NO_SHARE, QuotaUsage } from './usage.ts';
 import type { DownloadPreferences } from './download-preferences.ts';
 
 /** Interval between FIND broadcasts for missing files. */
@@ -78,12 +78,12 @@ export class DownloadQueue {
     }
     const here = holding?.bytes ?? 0;
     const reserved = exchange.isWanted(digest) ? Math.max(0, size - here) : 0;
-    this.#usage.set(digest, { bytes: footprintOf(here + reserved), reserved });
+    this.#usage.set(digest, { bytes: diskUsageOf(here + reserved), reserved });
   }
 
   /** Bytes by which a download of this file would raise {@link bytes}, as far as that is known. */
   costOf(digest: string): number {
-    return Math.max(0, footprintOf(this.#sizeOf(digest)) - this.#usage.of(digest).bytes);
+    return Math.max(0, diskUsageOf(this.#sizeOf(digest)) - this.#usage.of(digest).bytes);
   }
 
   #sizeOf(digest: string): number {
@@ -153,7 +153,7 @@ export class DownloadQueue {
       ({ reserved } = this.#usage.total);
     };
     if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
-    else await quota.admit({ size: footprintOf(size), usedAt: file.usedAt }, reserve);
+    else await quota.admit({ size: diskUsageOf(size), usedAt: file.usedAt }, reserve);
     if (!this.#admitted.has(digest) && blobs.holding(digest) === null) {
       if (preferences.of(digest) === 'wanted') preferences.note(digest, null);
       this.stop(digest);

@@ -17,7 +17,7 @@ import type { Attachment } from '../../../shared/record/attachment.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { DELETION, encodeDeletion, encodeRecord, FILE } from '../../../shared/record/record.ts';
 import { DiskQuota } from './disk-quota.ts';
-import { footprintOf } from './usage.ts';
+import { diskUsageOf } from './usage.ts';
 import { FileSharing } from './file-sharing.ts';
 
 const film: Attachment = {
@@ -133,7 +133,7 @@ test('files that no peer has reserve no quota', async () => {
   for (let n = 3; n < 100; n++)
     files.apply(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
   await room.evictToLimit();
-  expect(files.bytes).toBe(footprintOf(photo.size));
+  expect(files.bytes).toBe(diskUsageOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
   await files.close();
 });

@@ -5,7 +5,7 @@ import { DIGEST_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 const BLOCK_BYTES = 4096;
 
 /** The disk space of a file and its manifest. Even a tiny file takes two blocks. */
-export function footprintOf(size: number): number {
+export function diskUsageOf(size: number): number {
   const inBlocks = (bytes: number): number =>
     Math.max(1, Math.ceil(bytes / BLOCK_BYTES)) * BLOCK_BYTES;
   return inBlocks(size) + inBlocks(fileChunkCount(size) * DIGEST_BYTES);

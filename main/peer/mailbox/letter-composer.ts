@@ -22,7 +22,7 @@ import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { type Identity, sha256 } from '../keys/identity.ts';
-import { uncommittedOf } from '../node/history.ts';
+import { uncommittedInReplica } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
@@ -75,7 +75,7 @@ export class LetterComposer {
     const [log, current] = [core.replica?.inspect(), group.current];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
-    const pending = withoutDeletedContent(uncommittedOf(log), detached.all(), group);
+    const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
     const seen = Math.max(commit, state.data.seen);
     const heads = headsOf(pending, detached.all(), seen > commit);
     const receipt = {

@@ -6,7 +6,7 @@ import type { GroupView } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
-import { uncommittedOf } from '../node/history.ts';
+import { uncommittedInReplica } from '../node/history.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
 import type { Members } from '../node/membership/members.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
@@ -92,7 +92,8 @@ export class MailRoster {
   get #overlap(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
     const { core, group, members } = this.#deps;
     const { roster } = group;
-    const pending = () => (core.replica === null ? [] : uncommittedOf(core.replica.inspect()));
+    const pending = () =>
+      core.replica === null ? [] : uncommittedInReplica(core.replica.inspect());
     const wall = wallNow();
     const open = [...(roster?.invites.values() ?? [])].filter(
       (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,

@@ -1,5 +1,5 @@
 /** One group's subscription at its relays. It keeps the filter current, and tells the state machine what the relays serve. */
-import type { Watch } from '../../../shared/mailbox/cursors.ts';
+import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { wallNow } from '../clock.ts';
@@ -18,7 +18,7 @@ export interface MailSubscriptionDeps {
 
 export class MailSubscription {
   readonly #deps: MailSubscriptionDeps;
-  #watch: Watch = { relays: [], authors: [], tags: [], invites: [], welcome: null };
+  #watch: WatchedKeys = { relays: [], authors: [], tags: [], invites: [], welcome: null };
   #subscription: RelaySubscription | null = null;
 
   constructor(deps: MailSubscriptionDeps) {
@@ -41,7 +41,7 @@ export class MailSubscription {
     return { url, state, tokens: relays.tokensOf(url) };
   }
 
-  update(watch: Watch): void {
+  update(watch: WatchedKeys): void {
     if (JSON.stringify(watch) === JSON.stringify(this.#watch)) return;
     const { machine, onChange, onItem, relays } = this.#deps;
     this.#watch = watch;

@@ -41,7 +41,7 @@ import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { badCommandAsync, onlyAdminsCan } from '../node/commands/command-errors.ts';
-import { uncommittedOf } from '../node/history.ts';
+import { uncommittedInReplica } from '../node/history.ts';
 import { votersIn } from '../node/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { MailRoster } from './mail-roster.ts';
@@ -185,7 +185,7 @@ export class Mailbox {
     const { core, detached } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return [];
-    const pending = [...detached.all(), ...uncommittedOf(log)];
+    const pending = [...detached.all(), ...uncommittedInReplica(log)];
     return ownDirectory(this.#deps, { commit: log.commitIndex, pending });
   }
 

@@ -132,7 +132,7 @@ export class History {
   pending(): PendingMessage[] {
     const inspection = this.#deps.core.replica?.inspect();
     if (inspection === undefined) return [];
-    const found = uncommittedOf(inspection);
+    const found = uncommittedInReplica(inspection);
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
@@ -156,12 +156,16 @@ export class History {
 }
 
 /** The stored messages that are not final: the log's uncommitted tail, then the pending ones. */
-export function uncommittedIn({ commitIndex, pending, tail }: DurableState): readonly Message[] {
+export function uncommittedOnDisk({
+  commitIndex,
+  pending,
+  tail,
+}: DurableState): readonly Message[] {
   return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > commitIndex), ...pending];
 }
 
 /** A running replica's messages that are not final: the log's uncommitted tail, then the pending ones. */
-export function uncommittedOf(log: Inspection): readonly Message[] {
+export function uncommittedInReplica(log: Inspection): readonly Message[] {
   const found: Message[] = [];
   for (let seq = log.commitIndex + 1; seq <= log.last.seq; seq++) {
     const entry = log.entryAt(seq);

@@ -10,7 +10,7 @@ import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
 import { badCommandAsync } from '../node/commands/command-errors.ts';
 import type { Outbox } from '../node/commands/outbox.ts';
-import { type History, uncommittedOf } from '../node/history.ts';
+import { type History, uncommittedInReplica } from '../node/history.ts';
 import type { DetachedMessages } from '../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../node/runtime/core-runner.ts';
 import type { Lifecycle } from '../node/runtime/lifecycle.ts';
@@ -159,7 +159,7 @@ export class Notes {
     const log = core.replica?.inspect();
     if (log === undefined) return;
     const pending = new Map(
-      [...uncommittedOf(log), ...detached.all()].map((message) => [message.id, message]),
+      [...uncommittedInReplica(log), ...detached.all()].map((message) => [message.id, message]),
     );
     for await (const entries of history.all('notes', log.commitIndex, from)) {
       for (const entry of entries) {

@@ -27,7 +27,7 @@ import type {
 import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations/index.ts';
 import { PendingTable } from './pending-table.ts';
 import { RangeReader } from './range-reader.ts';
-import { sealOf, type StateRow } from './state-row.ts';
+import { stateChecksumOf, type StateRow } from './state-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import { loadStored, type PackedStoredState } from './stored-state.ts';
@@ -384,7 +384,7 @@ export class LogDatabase {
   }
 
   #seal(): Uint8Array {
-    return sealOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
+    return stateChecksumOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
   }
 
   #know(peer: KnownPeer): void {

@@ -11,7 +11,7 @@ import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import { ENTRY_KINDS, isValidLogRow, type LogRow } from './log-row.ts';
-import { isUntouched, type RowCounts, sealOf, type StateRow } from './state-row.ts';
+import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
 import { IS_ACT } from './migrations/0006-indexes.ts';
@@ -50,7 +50,9 @@ export function checkState(db: SqlDatabase): string | null {
     )
     .get() as RowCounts;
   const holds =
-    state.seal === null ? isUntouched(state) : bytesEqual(state.seal, sealOf(state, counts));
+    state.seal === null
+      ? isUntouched(state)
+      : bytesEqual(state.seal, stateChecksumOf(state, counts));
   if (!holds) return 'the state does not hold';
   const { first, last } = db
     .prepare('SELECT (SELECT min(seq) FROM log) AS first, (SELECT max(seq) FROM log) AS last')

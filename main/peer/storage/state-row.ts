@@ -40,7 +40,7 @@ export interface RowCounts {
 }
 
 /** The hash over everything but the seal itself and `needs_wal`. */
-export function sealOf(state: StateRow, { pending, known }: RowCounts): Uint8Array {
+export function stateChecksumOf(state: StateRow, { pending, known }: RowCounts): Uint8Array {
   const hex = (bytes: Uint8Array | null): string | null => (bytes === null ? null : hexOf(bytes));
   // Fixed order. JSON encodes strings, numbers and null unambiguously.
   const content = [

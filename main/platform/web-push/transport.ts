@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises';
 import { request as httpRequest, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { verdictOn } from '../../../shared/push/services.ts';
+import { classifyPushEndpoint } from '../../../shared/push/services.ts';
 import {
   PUSH_HEADERS,
   type PushReply,
@@ -38,7 +38,7 @@ export async function postPushes(
 async function postIfAllowed(push: SealedPush, setting: string): Promise<Answer> {
   if (!URL.canParse(push.endpoint)) return { status: 'forbidden' };
   const url = new URL(push.endpoint);
-  const verdict = verdictOn(url, setting);
+  const verdict = classifyPushEndpoint(url, setting);
   if (verdict === 'forbidden') return { status: verdict };
   if (verdict === 'own') return post(url, push, {});
   const addresses = await lookup(url.hostname, { all: true });

@@ -15,7 +15,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { ArchiveReader } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
-import { Working } from './working.tsx';
+import { FileProgress } from './file-progress.tsx';
 import { useTask } from './use-task.ts';
 
 export function ArchiveDialog(props: {
@@ -60,7 +60,7 @@ function Contents(props: {
       [message, readFilePart, size],
     ),
   );
-  if (task.kind === 'running') return <Working words={t.archive.opening} />;
+  if (task.kind === 'running') return <FileProgress words={t.archive.opening} />;
   if (task.kind === 'done' && task.value.ok) {
     return (
       <>

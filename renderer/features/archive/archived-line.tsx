@@ -3,7 +3,7 @@ import { Paperclip } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { linked } from '../../../shared/markup/parse-text.ts';
+import { linkify } from '../../../shared/markup/parse-text.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { matchSearchTerms, type ParsedSearch } from '../../../shared/view/search-text.ts';
 import { BrowserLink, foldText } from '../../text/message-text.tsx';
@@ -57,7 +57,7 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
 
 /** No other markup: `*` means something else in WhatsApp, and `#12` is no message of this group. */
 function withLinks(run: string, search: ParsedSearch | undefined): ReactNode {
-  return linked(run).map((node, key) =>
+  return linkify(run).map((node, key) =>
     typeof node === 'string' ? (
       <span key={key}>{highlighted(node, search)}</span>
     ) : (

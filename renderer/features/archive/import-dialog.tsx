@@ -13,7 +13,7 @@ import { FileInput } from '../../ui/file-input.tsx';
 import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
 import { useTask } from './use-task.ts';
-import { Working } from './working.tsx';
+import { FileProgress } from './file-progress.tsx';
 
 /** The exporting phone may be in another time zone, or its clock ahead. */
 const CLOCK_SLACK_MS = 2 * 86_400_000;
@@ -92,7 +92,9 @@ function ChosenFile(props: {
   if (found?.kind === 'readings') return <ImportPreview {...props} readings={found.readings} />;
   return (
     <>
-      {task.kind === 'running' && <Working words={t.importing.reading(sanitizeLine(file.name))} />}
+      {task.kind === 'running' && (
+        <FileProgress words={t.importing.reading(sanitizeLine(file.name))} />
+      )}
       {found !== null && <ChatChoice chats={found.chats} onChoose={setChat} />}
       {(task.kind === 'failed' || result?.ok === false) && (
         <FieldError

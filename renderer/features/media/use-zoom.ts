@@ -3,7 +3,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef, useState } from '
 import {
   zoomAfterKey,
   CENTRE,
-  factorMax,
+  zoomFactorMax,
   FITTED,
   applyGesture,
   panned,
@@ -35,7 +35,7 @@ export function useZoom(
     const zoom = sizes === null ? null : next(latest.current, sizes);
     if (sizes === null || zoom === null) return false;
     latest.current = zoom;
-    setShown({ zoom, actual: sizes.actual, isLargest: zoom.factor >= factorMax(sizes) });
+    setShown({ zoom, actual: sizes.actual, isLargest: zoom.factor >= zoomFactorMax(sizes) });
     return true;
   });
   useEffect(

@@ -25,7 +25,7 @@ export const FITTED: Zoom = { factor: 1, ...CENTRE };
 /** Maximum magnification, in CSS pixels per picture pixel. */
 const PIXEL_MAX = 8;
 
-export function factorMax({ actual }: ZoomSizes): number {
+export function zoomFactorMax({ actual }: ZoomSizes): number {
   return actual * PIXEL_MAX;
 }
 
@@ -40,7 +40,7 @@ export function panned({ factor, x, y }: Zoom, by: Point, { fitted, frame }: Zoo
 
 /** Zooms around `anchor`, which stays fixed. */
 export function zoomed(zoom: Zoom, times: number, anchor: Point, sizes: ZoomSizes): Zoom {
-  const factor = Math.min(factorMax(sizes), Math.max(1, zoom.factor * times));
+  const factor = Math.min(zoomFactorMax(sizes), Math.max(1, zoom.factor * times));
   const grown = factor / zoom.factor;
   const by = { x: (zoom.x - anchor.x) * (grown - 1), y: (zoom.y - anchor.y) * (grown - 1) };
   return panned({ ...zoom, factor }, by, sizes);

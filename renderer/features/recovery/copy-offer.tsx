@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions } from '../../store/store-context.tsx';
 
-export function CopyOffer() {
+export function CopiedFolderOffer() {
   const { adoptCopy } = useActions();
   const { host } = useCapabilities();
   const [problem, setProblem] = useState<string | null>(null);

@@ -14,7 +14,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
-import { typedDay } from '../../text/month.ts';
+import { isoDateOf } from '../../text/month.ts';
 import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -257,7 +257,7 @@ function DayButton(props: {
               <Calendar
                 today={today}
                 onChoose={(day) => {
-                  props.onChoose(typedDay(day));
+                  props.onChoose(isoDateOf(day));
                   setOpen(false);
                 }}
               />

@@ -5,7 +5,7 @@ import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { CopyOffer } from '../recovery/copy-offer.tsx';
+import { CopiedFolderOffer } from '../recovery/copy-offer.tsx';
 import '../onboarding/start-card.css';
 
 /** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
@@ -95,7 +95,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerEr
           <h1>{title}</h1>
           <p>{words}</p>
         </div>
-        {error.code === 'ID_IN_USE' && <CopyOffer />}
+        {error.code === 'ID_IN_USE' && <CopiedFolderOffer />}
         <details className="plain-card-small">
           <summary>{t.words.details}</summary>
           {/* The raw error message, as in the log. */}

@@ -9,7 +9,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { hasHiddenDraft, mayManage, topicsHere, topicsIn } from '../../store/topics.ts';
+import { hasHiddenDraft, mayManage, unreadByTopic, topicsIn } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
@@ -20,7 +20,7 @@ export function TopicBar() {
   const topics = useChat(topicsIn);
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
-  const { unread } = useChat(topicsHere);
+  const { unread } = useChat(unreadByTopic);
   const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
   const withDraft = useChat(
     useShallow((state) => topics.filter(({ id }) => hasHiddenDraft(state, id))),
@@ -73,10 +73,10 @@ export function TopicBar() {
 
 function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly isShown: boolean }) {
   const { showTopic } = useActions();
-  const isMuted = useChat((state) => topicsHere(state).muted.includes(topic.id));
+  const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic.id));
   // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
-    isShown ? state.attention.unseen : (topicsHere(state).unread[topic.id] ?? 0),
+    isShown ? state.attention.unseen : (unreadByTopic(state).unread[topic.id] ?? 0),
   );
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -119,7 +119,7 @@ function Count({ unread }: { readonly unread: number }) {
 /** Menu for the visible topic. */
 function TopicMenu({ topic: { by, id: topic, isClosed, name } }: { readonly topic: TopicView }) {
   const { closeTopic, muteTopic, openDialog } = useActions();
-  const isMuted = useChat((state) => topicsHere(state).muted.includes(topic));
+  const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic));
   const mayChange = useChat(({ status }) => mayManage(status, by));
   return (
     <MenuButton

@@ -54,7 +54,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'every-device-reads-the-current-relays': {
     file: '../mailbox/needs.ts',
-    find: 'listsOf(state, group, device)',
+    find: 'relayListsOf(state, group, device)',
     replace: '[group.relays]',
   },
   'replaced-relays-are-not-read': {

@@ -1,9 +1,9 @@
 /** Entry point of the page: shows what launch.ts has begun. It mounts the renderer on the last screen, or else once the worker runs. */
 import { createRoot } from 'react-dom/client';
-import { restCaret } from '../../../renderer/resting-caret.ts';
+import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
 import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
-import type { Obstacle } from '../messages.ts';
+import type { TabObstacle } from '../messages.ts';
 import { BetterPlaceScreen } from './better-place-screen.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
@@ -25,7 +25,7 @@ function reloadWith(decision: Decision | null): void {
 }
 
 /** A reload is the only way on. */
-function showObstacle(obstacle: Obstacle): void {
+function showObstacle(obstacle: TabObstacle): void {
   const proceed = (): void => {
     if (obstacle.kind === 'bad-parcel') forgetInvitation();
     reloadWith(obstacle.kind === 'other-tab' ? 'takes-over' : null);
@@ -62,7 +62,7 @@ if (launch.kind !== 'unsupported') {
   watchInstallPrompt();
   speakOfDevices();
   setAppLanguage('system', navigator.language);
-  restCaret(document.documentElement);
+  stopCaretWhenIdle(document.documentElement);
 }
 if (launch.kind === 'chat') showChat(launch);
 if (launch.kind === 'better-place') {

@@ -1,12 +1,12 @@
 /** Says why the chat cannot run in this tab, and offers a remedy. */
 import type { ReactElement } from 'react';
 import { pageTexts } from '../i18n/texts.ts';
-import type { Obstacle } from '../messages.ts';
+import type { TabObstacle } from '../messages.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
 import './screens.css';
 
 interface Props {
-  readonly obstacle: Obstacle;
+  readonly obstacle: TabObstacle;
   readonly onContinue: () => void;
 }
 

@@ -1,7 +1,7 @@
 /** The page's end of the worker. */
 import type { HostCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { Obstacle, PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { TabObstacle, PageMessage, Question, WorkerMessage } from '../messages.ts';
 
 type ForRenderer = Exclude<WorkerMessage, { kind: 'webrtc' }>;
 
@@ -42,7 +42,7 @@ export class WorkerClient {
   }
 
   /** Ends the worker, and reports why. */
-  stop(obstacle: Obstacle): void {
+  stop(obstacle: TabObstacle): void {
     this.#receive({ kind: 'stopped', obstacle });
   }
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
-  type Demand,
+  type BackgroundDemand,
   demandOf,
   GRACE_MS,
   PageSuspender,
@@ -10,7 +10,7 @@ import {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function hiddenPage(demand: Demand) {
+function hiddenPage(demand: BackgroundDemand) {
   const calls: string[] = [];
   const peers = {
     suspend: async () => void calls.push('suspend'),

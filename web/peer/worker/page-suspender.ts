@@ -8,11 +8,11 @@ export const GRACE_MS = 10_000;
 export const UNFINISHED_MS_MAX = 10 * 60_000;
 
 /** Why a group has to run in a hidden page. `unfinished` counts for a limited time, `needed` while it lasts. */
-export type Demand = 'none' | 'unfinished' | 'needed';
+export type BackgroundDemand = 'none' | 'unfinished' | 'needed';
 
 type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'unreplicatedFiles'>;
 
-export function demandOf(group: GroupFacts): Demand {
+export function demandOf(group: GroupFacts): BackgroundDemand {
   const { hasConnectedPeer, phase, status } = group;
   // The welcome may arrive, and with it the moment to send what the user has written meanwhile.
   if (phase.kind === 'joining') return 'needed';
@@ -27,7 +27,7 @@ export function demandOf(group: GroupFacts): Demand {
 
 export interface PageSuspenderOptions {
   readonly peers: Pick<SuspendablePeers, 'suspend' | 'resume'>;
-  readonly demands: () => readonly Demand[];
+  readonly demands: () => readonly BackgroundDemand[];
 }
 
 export class PageSuspender {

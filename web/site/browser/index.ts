@@ -2,7 +2,7 @@
 import '../styles.css';
 import { hasJoined } from '../../../renderer/store/site-storage.ts';
 import { showInvitation } from './invitation.ts';
-import { prefersGerman, systemOf } from './visitor.ts';
+import { prefersGerman, visitorPlatformOf } from './visitor.ts';
 
 const { dataset, lang } = document.documentElement;
 const german = document.querySelector<HTMLLinkElement>('link[hreflang=de]');
@@ -13,7 +13,7 @@ if (lang === 'en' && german !== null && location.search === '' && prefersGerman(
 dataset['script'] = 'on';
 
 addEventListener('DOMContentLoaded', () => {
-  const system = systemOf(navigator);
+  const system = visitorPlatformOf(navigator);
   dataset['system'] = system ?? 'unknown';
   const fitting = document.querySelector(`.downloads [data-system=${system}]`);
   fitting?.classList.add('download-fits');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { titleFor } from './invitation.ts';
-import { prefersGerman, systemOf } from './visitor.ts';
+import { prefersGerman, visitorPlatformOf } from './visitor.ts';
 
 test("the title inserts the link's names literally", () => {
   const words = { title: 'Hi', by: '{by}!', group: '“{group}”', both: '{by} and “{group}”' };
@@ -21,7 +21,7 @@ test.each([
   ['Mozilla/5.0 (Linux; Android 10; K) Chrome/143.0.0.0 Mobile Safari/537.36', 5, 'phone'],
   ['Mozilla/5.0 (X11; CrOS x86_64 14541.0.0) Chrome/143.0.0.0', 0, null],
 ])('%s with %i touch points gets the download for %s', (userAgent, maxTouchPoints, system) => {
-  expect(systemOf({ userAgent, maxTouchPoints })).toBe(system);
+  expect(visitorPlatformOf({ userAgent, maxTouchPoints })).toBe(system);
 });
 
 test('German is chosen if the browser prefers it to English', () => {

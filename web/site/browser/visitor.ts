@@ -7,7 +7,7 @@ export function prefersGerman({ languages }: Pick<Navigator, 'languages'>): bool
 }
 
 /** The visitor's platform; `phone` includes tablets. Null if there is no download for it. */
-export function systemOf(
+export function visitorPlatformOf(
   browser: Pick<Navigator, 'maxTouchPoints' | 'userAgent'>,
 ): DownloadPlatform | 'phone' | null {
   const { maxTouchPoints, userAgent } = browser;

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { notificationLevel, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import { dateAfter, newer } from '../user/last-writer-wins.ts';
+import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 
 const time = integer(0, TIME_MAX);
 
@@ -39,7 +39,7 @@ export function withLocalChoices(
 
 export function mergeChoices(a: Choices, b: Choices): Choices {
   const topics = { ...a.topics };
-  for (const [id, choice] of Object.entries(b.topics)) topics[id] = newer(topics[id], choice);
-  const mute = b.mute === undefined ? a.mute : newer(a.mute, b.mute);
+  for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);
+  const mute = b.mute === undefined ? a.mute : lastWriteOf(a.mute, b.mute);
   return { ...(mute && { mute }), topics };
 }

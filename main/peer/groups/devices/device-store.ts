@@ -68,9 +68,9 @@ export type DeviceState = v.InferOutput<typeof stateSchema>;
 export type SharedGroup = v.InferOutput<typeof groupStateSchema>;
 
 /** This device, with its private key. */
-export type Self = Pick<DeviceState, 'secret' | 'self'>;
+export type LocalDevice = Pick<DeviceState, 'secret' | 'self'>;
 
-export function freshDeviceState({ secret, self }: Self): DeviceState {
+export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
   return {
     self,
     secret,
@@ -93,7 +93,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
    */
   constructor(
     settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
-    self: Self,
+    self: LocalDevice,
     log: Logger,
   ) {
     const { damage, folder } = settings;

@@ -4,7 +4,7 @@ import { Alarm } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { type Heard, NoteBus } from '../user/note-bus.ts';
+import { type HeardNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
@@ -120,7 +120,10 @@ export class DeviceSync {
     if (isAnyNear) this.scheduleReconcile(HAND_OVER_MS);
   }
 
-  #hear(ref: GroupRef, { author: key, content: note, seq }: Heard<DeviceNote>): 'done' | 'later' {
+  #hear(
+    ref: GroupRef,
+    { author: key, content: note, seq }: HeardNote<DeviceNote>,
+  ): 'done' | 'later' {
     const { offered, deviceStore, manager, memberships, stateNotes } = this.#deps;
     const membership = memberships.get(ref);
     if (membership === null) return 'later';

@@ -18,7 +18,7 @@ import {
   vouchedSchema,
 } from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
-import { type DeviceStore, freshDeviceState, type Self } from './device-store.ts';
+import { type DeviceStore, freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import type { GroupOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
@@ -36,7 +36,10 @@ export interface LinkingDeps extends DeviceOptions {
 }
 
 /** A new id, so that a device that was retired can be linked again. */
-export function newSelf({ kind, site }: Pick<DeviceOptions, 'kind' | 'site'>, name: string): Self {
+export function newSelf(
+  { kind, site }: Pick<DeviceOptions, 'kind' | 'site'>,
+  name: string,
+): LocalDevice {
   const isOnSite = kind !== 'computer' && site() !== null;
   const { id, secret } = createDeviceKey();
   return { secret, self: { id, name, kind, ...(isOnSite && { isOnSite }) } };
@@ -220,7 +223,7 @@ export class Linking {
   }
 
   #becomeLinked(
-    { secret, self }: Self,
+    { secret, self }: LocalDevice,
     devices: readonly VouchedProfile[],
     offers: readonly GroupOffer[],
   ): boolean {

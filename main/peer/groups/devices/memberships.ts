@@ -13,7 +13,7 @@ import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { type Running, runningOf } from '../user/running-group.ts';
+import { type RunningGroup, runningOf } from '../user/running-group.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
@@ -24,7 +24,7 @@ export interface OwnMember extends MemberEntry {
   readonly device: DeviceId;
 }
 
-export interface Membership extends Running {
+export interface Membership extends RunningGroup {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: SharedGroup;

@@ -8,13 +8,13 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 import { inviteGroupId } from '../opening/opening.ts';
-import { allRunning, rankedForDelivery, type Running } from '../user/running-group.ts';
+import { allRunning, rankedForDelivery, type RunningGroup } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
-  readonly via: Running;
+  readonly via: RunningGroup;
   readonly person: PersonKey;
 }
 
@@ -48,8 +48,8 @@ export interface ChatFinderDeps {
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
   /** The open groups that are no direct chats. */
-  readonly groups: readonly Running[];
-  readonly chats: readonly Running[];
+  readonly groups: readonly RunningGroup[];
+  readonly chats: readonly RunningGroup[];
   /** The invitations of people who are still members. */
   readonly received: readonly Received[];
   readonly #deps: ChatFinderDeps;
@@ -96,7 +96,7 @@ export class ChatFinder {
    * Only the founder's own devices believe what the chat's first record says about its addressee, and not if a thief may have
    * written it, or used the invite.
    */
-  #isWith({ group, id, peer, status }: Running, contact: Contact): boolean {
+  #isWith({ group, id, peer, status }: RunningGroup, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
@@ -131,7 +131,7 @@ export class ChatFinder {
   }
 
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
-  addresseeOf({ peer, status }: Running): Contact | null {
+  addresseeOf({ peer, status }: RunningGroup): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== selfOf(status)) return null;
     const via = this.groups.find(({ id }) => id === hexOf(terms.group));
@@ -162,7 +162,7 @@ export class ChatFinder {
   }
 
   /** The addressee or the sender of a chat's invitation, in the group where it began. */
-  originOf(chat: Running): Contact | null {
+  originOf(chat: RunningGroup): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.id) ??
@@ -171,7 +171,7 @@ export class ChatFinder {
   }
 
   /** The other person of a chat where it began, and in the best carrier. Elsewhere they may not know the user by an alias yet. */
-  partnersIn(chat: Running): readonly Contact[] {
+  partnersIn(chat: RunningGroup): readonly Contact[] {
     const origin = this.originOf(chat);
     const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
     const partners = origin === null ? [] : [origin];
@@ -196,7 +196,7 @@ export class ChatFinder {
 }
 
 /** Null once the other person has left. */
-export function stateOf({ status }: Running): DirectChatState | null {
+export function stateOf({ status }: RunningGroup): DirectChatState | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
@@ -207,13 +207,13 @@ export function isUnopened({ phase }: GroupSession): boolean {
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
-export function isOrphan(chat: Running): boolean {
+export function isOrphan(chat: RunningGroup): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
   return stateOf(chat) === 'offered' && !isHeld;
 }
 
-function everybodyIn(groups: readonly Running[]): readonly Contact[] {
+function everybodyIn(groups: readonly RunningGroup[]): readonly Contact[] {
   return groups.flatMap((via) =>
     personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
   );

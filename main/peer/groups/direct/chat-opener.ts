@@ -11,7 +11,7 @@ import { bytesOfHex } from '../../bytes.ts';
 import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinParams, startParams } from '../opening/opening.ts';
-import { type Running, runningOf } from '../user/running-group.ts';
+import { type RunningGroup, runningOf } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
@@ -28,7 +28,7 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
 export async function foundChat(
   { manager, settings }: ChatOpenerDeps,
   contact: Contact,
-): Promise<Result<Running, PeerError>> {
+): Promise<Result<RunningGroup, PeerError>> {
   const { via } = contact;
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
@@ -50,7 +50,7 @@ export async function foundChat(
 }
 
 async function begin(
-  { peer }: Running,
+  { peer }: RunningGroup,
   { person, via }: Contact,
 ): Promise<Result<unknown, PeerError>> {
   const { mailbox } = via.status;
@@ -90,7 +90,7 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn({ group, status }: Running, settings: SettingsStore): NewIdentity {
+function identityIn({ group, status }: RunningGroup, settings: SettingsStore): NewIdentity {
   const host = must(settings.group(group.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
 }

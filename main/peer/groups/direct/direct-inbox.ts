@@ -4,9 +4,9 @@ import type { PeerKey, PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
-import { dateAfter, newer } from '../user/last-writer-wins.ts';
-import { type Heard, NoteBus, writeNote } from '../user/note-bus.ts';
-import type { Running } from '../user/running-group.ts';
+import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
+import { type HeardNote, NoteBus, writeNote } from '../user/note-bus.ts';
+import type { RunningGroup } from '../user/running-group.ts';
 import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
@@ -39,19 +39,19 @@ export class DirectInbox {
     });
   }
 
-  answer(via: Running, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
+  answer(via: RunningGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
     this.#store.inboxOf(via.id).told = [];
   }
 
-  setBlocked(via: Running, person: PersonKey, isOn: boolean): void {
+  setBlocked(via: RunningGroup, person: PersonKey, isOn: boolean): void {
     const inbox = this.#store.inboxOf(via.id);
     takeBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the answers to those of the user's devices that lack them. */
-  async tellOwnDevices({ id, peer, status }: Running): Promise<void> {
+  async tellOwnDevices({ id, peer, status }: RunningGroup): Promise<void> {
     const inbox = this.#store.inboxOf(id);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
@@ -67,7 +67,10 @@ export class DirectInbox {
     if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
   }
 
-  #hear(via: Running, { author, content: note, sentAt }: Heard<DirectNote>): 'done' | 'later' {
+  #hear(
+    via: RunningGroup,
+    { author, content: note, sentAt }: HeardNote<DirectNote>,
+  ): 'done' | 'later' {
     const { id, status } = via;
     const inbox = this.#store.inboxOf(id);
     const person = personOf(author, status.members);
@@ -139,7 +142,7 @@ function takeAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }
 
 function takeBlock(inbox: Inbox, block: Block): void {
   const known = blockOn(inbox, block.person);
-  if (newer(known, block) === block)
+  if (lastWriteOf(known, block) === block)
     inbox.blocks = [...inbox.blocks.filter((one) => one !== known), block];
 }
 

@@ -4,7 +4,7 @@
  */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
-import { type Running, runningOf } from '../user/running-group.ts';
+import { type RunningGroup, runningOf } from '../user/running-group.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
@@ -20,7 +20,12 @@ export class DirectPushes {
     this.#settings = settings;
   }
 
-  notifyInvited(chat: Running, via: Running, devices: readonly PeerKey[], note: MessageId): void {
+  notifyInvited(
+    chat: RunningGroup,
+    via: RunningGroup,
+    devices: readonly PeerKey[],
+    note: MessageId,
+  ): void {
     const isDue = (): boolean => {
       const now = runningOf(chat.group);
       return now !== null && stateOf(now) === 'offered';

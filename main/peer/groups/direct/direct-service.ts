@@ -22,7 +22,7 @@ import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
-import { type Running, runningOf } from '../user/running-group.ts';
+import { type RunningGroup, runningOf } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import {
@@ -237,7 +237,7 @@ export class DirectService {
   }
 
   /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
-  async #pursue(chat: Running, finder: ChatFinder): Promise<void> {
+  async #pursue(chat: RunningGroup, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ id }) => id !== chat.id);
@@ -255,7 +255,7 @@ export class DirectService {
 
   /** Invites each of the addressee's devices once, and again if a chat of theirs shows that they have lost the invitation. */
   async #invite(
-    chat: Running,
+    chat: RunningGroup,
     { person, via }: Contact,
     { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
   ): Promise<void> {
@@ -311,7 +311,7 @@ export class DirectService {
     delete offers[chat];
   }
 
-  async #addAliases(chat: Running, finder: ChatFinder): Promise<void> {
+  async #addAliases(chat: RunningGroup, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // A peer that catches up may not have its own aliases yet.
     if (chat.status.progress !== null) return;
@@ -322,7 +322,7 @@ export class DirectService {
   }
 
   /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
-  async #merge(from: Running, to: Running | null): Promise<void> {
+  async #merge(from: RunningGroup, to: RunningGroup | null): Promise<void> {
     if (to === null) return;
     const [window, { ref }] = [this.#deps.window(), from.group];
     const draft = (): string => window.composer.textOf(ref, undefined);
@@ -396,7 +396,7 @@ export class DirectService {
 function aliasesFor(
   chat: string,
   self: PersonKey,
-  groups: readonly Running[],
+  groups: readonly RunningGroup[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
@@ -404,7 +404,7 @@ function aliasesFor(
 }
 
 function send(
-  { peer }: Running,
+  { peer }: RunningGroup,
   note: DirectNote,
   devices: readonly string[],
 ): Promise<string | null> {

@@ -8,11 +8,11 @@ import {
   isInviteUsable,
 } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
-import type { Running } from '../user/running-group.ts';
+import type { RunningGroup } from '../user/running-group.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /** Null if a new device could get this group back. The history, and the admission, must come from another device. */
-export function obstacleToRecovery({ group, status }: Running): UncoveredGroup | null {
+export function obstacleToRecovery({ group, status }: RunningGroup): UncoveredGroup | null {
   const { name } = group.card();
   const others = status.members.filter(
     (member) => member.key !== status.key && isCurrentMember(member) && isAdmittedMember(member),
@@ -24,7 +24,7 @@ export function obstacleToRecovery({ group, status }: Running): UncoveredGroup |
 }
 
 /** The user's recovery invites that still admit. */
-export function recoveryInvitesIn({ peer }: Running): readonly InviteView[] {
+export function recoveryInvitesIn({ peer }: RunningGroup): readonly InviteView[] {
   const now = wallNow();
   return peer.devices
     .invites()
@@ -32,7 +32,7 @@ export function recoveryInvitesIn({ peer }: Running): readonly InviteView[] {
 }
 
 export async function revokeRecoveryInvites(
-  running: Running,
+  running: RunningGroup,
   isMeant: (invite: string) => boolean,
 ): Promise<void> {
   for (const { key } of recoveryInvitesIn(running)) {
@@ -41,7 +41,7 @@ export async function revokeRecoveryInvites(
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: Running): boolean {
+export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: RunningGroup): boolean {
   const newest = file.groups[id]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }

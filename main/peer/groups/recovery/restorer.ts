@@ -13,7 +13,7 @@ import { withProvenance } from '../devices/device-note.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { Running } from '../user/running-group.ts';
+import type { RunningGroup } from '../user/running-group.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
@@ -49,13 +49,13 @@ export class Restorer {
   }
 
   /** Whether a group proves that the file is the user's: it has the private half of one of their recovery invites there. */
-  isOwn({ groups }: RecoveryContent, all: readonly Running[]): boolean {
+  isOwn({ groups }: RecoveryContent, all: readonly RunningGroup[]): boolean {
     const held = new Set(groups.map(({ link }) => inviteIn(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
   /** Takes each group one step further. */
-  async advance(all: readonly Running[]): Promise<void> {
+  async advance(all: readonly RunningGroup[]): Promise<void> {
     const { data } = this.#deps.store;
     const { restoring } = data;
     if (restoring === null) return;
@@ -98,7 +98,7 @@ export class Restorer {
   }
 
   /** Resolves with whether nothing is left to do in this group. */
-  async #settle(running: Running, cameWith: string, restoring: Restoring): Promise<boolean> {
+  async #settle(running: RunningGroup, cameWith: string, restoring: Restoring): Promise<boolean> {
     const { group, id, peer, status } = running;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
@@ -135,7 +135,7 @@ function inviteIn(link: string): string | null {
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
 async function newerGroupsIn(
-  { peer, status }: Running,
+  { peer, status }: RunningGroup,
   secret: Uint8Array,
 ): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });

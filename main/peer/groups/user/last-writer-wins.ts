@@ -12,7 +12,7 @@ export function dateAfter(earlier: Dated | undefined, now: number): number {
 }
 
 /** Commutative, associative and idempotent, so devices agree whatever the order of the notes. */
-export function newer<Choice extends Dated>(a: Choice | undefined, b: Choice): Choice {
+export function lastWriteOf<Choice extends Dated>(a: Choice | undefined, b: Choice): Choice {
   if (a === undefined) return b;
   if (a.at !== b.at) return a.at > b.at ? a : b;
   return JSON.stringify(a) > JSON.stringify(b) ? a : b;

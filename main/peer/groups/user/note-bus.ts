@@ -6,7 +6,7 @@ import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../notes/notes.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
-import { type Running, runningOf } from './running-group.ts';
+import { type RunningGroup, runningOf } from './running-group.ts';
 
 /** The most deferred notes per group. */
 const HELD_MAX = 64;
@@ -18,18 +18,21 @@ export interface NoteCursor {
   readonly fork?: string | undefined;
 }
 
-export interface Heard<Content> extends Omit<Note, 'content'> {
+export interface HeardNote<Content> extends Omit<Note, 'content'> {
   readonly content: Content;
 }
 
 export interface NoteBusOptions<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
-  readonly cursorOf: (via: Running) => NoteCursor;
+  readonly cursorOf: (via: RunningGroup) => NoteCursor;
   /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
-  readonly onRead: (via: Running, cursor: { readonly from: Seq; readonly fork: string }) => void;
+  readonly onRead: (
+    via: RunningGroup,
+    cursor: { readonly from: Seq; readonly fork: string },
+  ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
-  readonly hear: (via: Running, note: Heard<Content>) => 'done' | 'later';
+  readonly hear: (via: RunningGroup, note: HeardNote<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
   readonly log: Logger;
@@ -51,7 +54,7 @@ export class NoteBus<Content> {
   }
 
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
-  async listen(groups: readonly Running[]): Promise<void> {
+  async listen(groups: readonly RunningGroup[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
       if (groups.some((one) => one.group.ref === ref && one.peer === peer)) continue;
       stop?.();
@@ -65,13 +68,13 @@ export class NoteBus<Content> {
   }
 
   /** Resolves once every note that the group has stored by now is handled. */
-  async catchUp(via: Running): Promise<void> {
+  async catchUp(via: RunningGroup): Promise<void> {
     const query = { from: this.#firstUnread(via) };
     for (const note of await via.peer.notes.read(this.#options.channel, query))
       this.#deliver(via, note);
   }
 
-  async #subscribe(via: Running): Promise<void> {
+  async #subscribe(via: RunningGroup): Promise<void> {
     const { channel, onNews, onRead } = this.#options;
     const { group, peer } = via;
     const subscription: Subscription = { peer, held: new Map() };
@@ -89,12 +92,12 @@ export class NoteBus<Content> {
     subscription.stop = peer.notes.subscribe(channel, hear, { from: next });
   }
 
-  #firstUnread(via: Running): Seq {
+  #firstUnread(via: RunningGroup): Seq {
     const { fork, from } = this.#options.cursorOf(via);
     return (fork ?? via.id) === via.status.groupId ? from : 1;
   }
 
-  #deliver({ group }: Running, note: Note): void {
+  #deliver({ group }: RunningGroup, note: Note): void {
     const held = this.#subscriptions.get(group.ref)?.held;
     if (this.#hear(runningOf(group), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
@@ -102,7 +105,7 @@ export class NoteBus<Content> {
   }
 
   /** A note that causes an error must not hide those after it. */
-  #hear(via: Running | null, note: Note): 'done' | 'later' {
+  #hear(via: RunningGroup | null, note: Note): 'done' | 'later' {
     const { channel, hear, log, schema } = this.#options;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';

@@ -6,7 +6,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 
 /** An open group with a snapshot of its peer and status. */
-export interface Running {
+export interface RunningGroup {
   readonly group: GroupSession;
   /** The group's id before any fork, hex. */
   readonly id: string;
@@ -19,23 +19,23 @@ export interface Running {
 export function runningOf(
   group: GroupSession | null,
   reported?: PeerStatus | null,
-): Running | null {
+): RunningGroup | null {
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.withKnownDeparture(handle.status());
   return { group, id: group.phase.group, peer: handle.latestInstance, status };
 }
 
-export function allRunning(manager: Pick<GroupManager, 'list'>): readonly Running[] {
+export function allRunning(manager: Pick<GroupManager, 'list'>): readonly RunningGroup[] {
   return manager.list().flatMap((group) => runningOf(group) ?? []);
 }
 
-export function peopleIn({ status }: Pick<Running, 'status'>): number {
+export function peopleIn({ status }: Pick<RunningGroup, 'status'>): number {
   return personsOf(status.members).filter(isCurrentMember).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<Running, 'status'>>(
+export function rankedForDelivery<Group extends Pick<RunningGroup, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');

@@ -12,7 +12,7 @@ import {
 } from './event.ts';
 import { type RelayEndpoint, RelaySocket } from './relay-socket.ts';
 import { asksForAuth, type Reply } from './reply.ts';
-import { type Purpose, RequestQueue } from './request-queue.ts';
+import { type RequestPurpose, RequestQueue } from './request-queue.ts';
 
 /** The timeout for an OK or a lookup from a relay that is not silent. Replies may queue behind a page of stored events. */
 const ANSWER_MS = 30_000;
@@ -44,7 +44,7 @@ type Receive = (event: NostrEvent) => void;
 interface Request {
   readonly filters: readonly NostrFilter[];
   readonly receive: Receive;
-  readonly purpose: Purpose;
+  readonly purpose: RequestPurpose;
   readonly timeoutMs?: number;
   /** The subscription stays open after its EOSE. */
   readonly isLive?: boolean;
@@ -127,7 +127,7 @@ export class RelaySession {
   }
 
   /** Whether the relay serves the authentic event with this id. Null if it gives no complete answer. */
-  async holds(id: string, purpose: Purpose = 'lookup'): Promise<boolean | null> {
+  async holds(id: string, purpose: RequestPurpose = 'lookup'): Promise<boolean | null> {
     let isHeld = false;
     const receive: Receive = (event) => {
       isHeld ||= event.id === id && this.verify(event);

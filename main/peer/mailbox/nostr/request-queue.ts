@@ -12,9 +12,9 @@ const OPEN_MAX = 4;
 
 /** The most urgent first. */
 const PURPOSES = ['read-back', 'reading', 'lookup'] as const;
-export type Purpose = (typeof PURPOSES)[number];
+export type RequestPurpose = (typeof PURPOSES)[number];
 /** The tokens that a REQ waits for. Lookups leave enough for a group's start. */
-const TOKENS_NEEDED: Readonly<Record<Purpose, number>> = {
+const TOKENS_NEEDED: Readonly<Record<RequestPurpose, number>> = {
   'read-back': -Infinity,
   reading: 1,
   lookup: 30,
@@ -22,7 +22,11 @@ const TOKENS_NEEDED: Readonly<Record<Purpose, number>> = {
 
 export class RequestQueue {
   readonly #frames: TokenBucket;
-  readonly #waiting: Record<Purpose, (() => void)[]> = { 'read-back': [], reading: [], lookup: [] };
+  readonly #waiting: Record<RequestPurpose, (() => void)[]> = {
+    'read-back': [],
+    reading: [],
+    lookup: [],
+  };
   readonly #alarm = new Alarm(() => this.#admit());
   #open = 0;
   #isClosed = false;
@@ -32,7 +36,7 @@ export class RequestQueue {
   }
 
   /** `request` must send its REQ before it first awaits. */
-  run<Answer>(purpose: Purpose, request: () => Promise<Answer>): Promise<Answer> {
+  run<Answer>(purpose: RequestPurpose, request: () => Promise<Answer>): Promise<Answer> {
     return new Promise((resolve) => {
       this.#waiting[purpose].push(() => {
         this.#open++;

@@ -8,7 +8,7 @@ import { monotonicNow, wallNow } from '../../clock.ts';
 import { hmac, type Identity } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
-import { uncommittedOf } from '../../node/history.ts';
+import { uncommittedInReplica } from '../../node/history.ts';
 import type { DetachedMessages } from '../../node/recent/detached-messages.ts';
 import type { CoreRunner } from '../../node/runtime/core-runner.ts';
 import type { MailRoster } from '../mail-roster.ts';
@@ -106,7 +106,7 @@ export class TeaserPoster {
     const { core, detached, status } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return null;
-    const unnumbered = [...detached.all(), ...uncommittedOf(log)];
+    const unnumbered = [...detached.all(), ...uncommittedInReplica(log)];
     const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, unnumbered });
     return { description: status.current().description?.text ?? '', pins };
   }

@@ -3,7 +3,7 @@
  * With a quorum the log's order decides, so a single-use invite admits exactly one peer. Without a quorum any member
  * admits provisionally, and the log decides later.
  */
-import { saysLearner } from '../../../../shared/features.ts';
+import { hasLearnerFlag } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
@@ -422,7 +422,7 @@ export class AdmissionControl {
     admission: Admission,
   ): Promise<boolean> {
     const written = this.#deps.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
-    if (saysLearner(features)) {
+    if (hasLearnerFlag(features)) {
       void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
     }
     return written;

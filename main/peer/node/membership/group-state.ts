@@ -3,7 +3,7 @@
  * All of that is null until the peer has founded, resumed or joined a group.
  */
 import { must } from '../../../../shared/assert.ts';
-import { FEATURE, hasFeature, saysLearner } from '../../../../shared/features.ts';
+import { FEATURE, hasFeature, hasLearnerFlag } from '../../../../shared/features.ts';
 import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
@@ -268,7 +268,7 @@ export class GroupState {
   authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { features = 0, peer } = remote;
     this.#noteOutdated(peer.key, features);
-    const ban = saysLearner(features) ? this.refusalForLearner(peer.key) : null;
+    const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
     if (ban !== null) return Promise.resolve(this.#admission?.refusalIfRemoved(peer.key) ?? ban);
     return (
       this.#admission?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote))

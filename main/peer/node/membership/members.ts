@@ -3,7 +3,7 @@ import {
   type Features,
   FEATURES_OF_MAIL_APPS,
   readFeaturesIn,
-  saysLearner,
+  hasLearnerFlag,
 } from '../../../../shared/features.ts';
 import { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
@@ -206,7 +206,7 @@ export class Members {
 
   onConnected({ id, key }: ConnectedPeer, features: Features): void {
     this.#features.set(key, readFeaturesIn(features));
-    if (saysLearner(features)) this.#saidLearner.add(key);
+    if (hasLearnerFlag(features)) this.#saidLearner.add(key);
     else this.#saidLearner.delete(key);
     this.#connected.set(id, key);
   }

@@ -12,7 +12,7 @@ const HEIGHT = 32;
 const QUIET = 0.05;
 
 /** The peak level of each of `bars` equal segments, 0 to 1. */
-export function barsOf(levels: readonly number[], bars: number): readonly number[] {
+export function waveformBarsOf(levels: readonly number[], bars: number): readonly number[] {
   const loudest = levels.reduce((most, level) => Math.max(most, level), QUIET);
   return Array.from({ length: bars }, (_, bar) => {
     const from = Math.floor((bar * levels.length) / bars);
@@ -24,7 +24,7 @@ export function barsOf(levels: readonly number[], bars: number): readonly number
 export async function drawWaveform(levels: readonly number[]): Promise<Uint8Array> {
   const canvas = new OffscreenCanvas(BARS * STEP, HEIGHT);
   const context = canvas.getContext('2d');
-  for (const [index, level] of barsOf(levels, BARS).entries()) {
+  for (const [index, level] of waveformBarsOf(levels, BARS).entries()) {
     const height = Math.max(BAR, 2 * Math.round((level * HEIGHT) / 2));
     context?.fillRect(index * STEP, (HEIGHT - height) / 2, BAR, height);
   }

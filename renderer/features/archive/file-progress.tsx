@@ -1,7 +1,7 @@
 /** Says that a file is being read or written. */
 import { LoaderCircle } from 'lucide-react';
 
-export function Working({ words }: { readonly words: string }) {
+export function FileProgress({ words }: { readonly words: string }) {
   return (
     <p className="archive-working" role="status">
       <LoaderCircle className="spinner" size={16} aria-hidden />
