@@ -67,8 +67,8 @@ const HOLD_WORKER = `{
 
 test('the last screen shows and takes text before the worker runs, without a deleted text', async () => {
   const { ada, url } = await groupOnSite(launcher);
-  await ada.messages.sendMessage('stays');
-  const message = (await ada.messages.sendMessage('regretted')).value;
+  await ada.messages.sendText({ text: 'stays' });
+  const message = (await ada.messages.sendText({ text: 'regretted' })).value;
   const phone = await joinOnSite(launcher, url);
   const { composer, conversation, page } = phone.app;
   const cached = (): Promise<string> =>
