@@ -92,7 +92,7 @@ export class WhatsAppAuthors {
     const [name, text] = this.#firstCut(message);
     const head = this.#heads.get(name);
     if (head === undefined) return { author: '', text: rest, isDoubtful: false };
-    const verdict = this.#classifyPushEndpoint(head);
+    const verdict = this.#verdictOn(head);
     const [label, after] = verdict.labels.size > 0 ? this.#cut(text) : ['', text];
     const isLabelled = verdict.labels.has(label);
     // `Choir: Ada left`
@@ -106,7 +106,7 @@ export class WhatsAppAuthors {
     return { author: this.#nameOf(author), text: isLabelled ? after : text, isGroup, isDoubtful };
   }
 
-  #classifyPushEndpoint(head: Head): Verdict {
+  #verdictOn(head: Head): Verdict {
     const known = this.#verdicts.get(head);
     if (known !== undefined) return known;
     const parts = head.name.split(' ');
@@ -121,7 +121,7 @@ export class WhatsAppAuthors {
     const endsInName = parts.some((_, at) => {
       const other = at > 0 ? this.#heads.get(parts.slice(at).join(' ')) : undefined;
       if (other === undefined || head.labels.size > 0) return false;
-      const { isPrefix, labels } = this.#classifyPushEndpoint(other);
+      const { isPrefix, labels } = this.#verdictOn(other);
       return (isPrefix && beginsWithName) || head.plain.every((text) => beginsWith(labels, text));
     });
     const names = namesUnder(head);
