@@ -1208,7 +1208,7 @@ describe('global navigation', () => {
     await screen.findByText('and that');
     await userEvent.keyboard('{Control>}k{/Control}tom 2{Enter}');
     const search = screen.getByRole('combobox', { name: 'Search the conversation' });
-    expect((search as HTMLInputElement).value).toBe('from:"Tom (2)" ');
+    expect((search as HTMLInputElement).value).toBe('from:"Tom (id 2)" ');
   });
 
   test('shortcuts switch between groups', async () => {

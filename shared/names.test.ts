@@ -1,7 +1,7 @@
 /** Mentions and the disambiguation of display names. */
 import { expect, test } from 'vitest';
-import type { MemberEntry } from './model.ts';
-import { mentionsIn, displayNamesOf } from './names.ts';
+import { APP_FOUNDER_ID, type MemberEntry } from './model.ts';
+import { displayNamesOf, mentionCandidates, mentionsIn, windowNamesOf } from './names.ts';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberEntry => {
   return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
@@ -107,6 +107,23 @@ test('among confusable names, the member who has held one longest keeps it', () 
     'Ann (2)',
     'Peer 5',
   ]);
+});
+
+test('a window tells equal names apart by typed ids, and both spellings mention the member', () => {
+  expect(windowNamesOf(members).get('key 4')).toBe('Ann (id 4)');
+  expect(displayNamesOf(members).get('key 4')).toBe('Ann (2)');
+  expect(mentionCandidates(members)).toContainEqual({ name: 'Ann (id 4)', who: 'key 4' });
+  const mentioned = mentionsIn('@Ann (id 4), @Ann (2)', members).map(({ who }) => who);
+  expect(mentioned).toEqual(['key 4', 'key 4']);
+  const drawn = members.map((one) => ({ ...one, id: APP_FOUNDER_ID + 1 - one.id }));
+  expect(windowNamesOf(drawn).get('key 4')).toBe('Ann (2)');
+});
+
+test('a name that imitates an id gives no two members the same name in a window', () => {
+  const people = ['Ann', 'Ann (id 3)', 'Ann', 'Ann (id 3)'].map((name, i): MemberEntry => {
+    return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
+  });
+  expect(new Set(windowNamesOf(people).values()).size).toBe(4);
 });
 
 /** The display name of the later of two members. */

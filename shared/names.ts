@@ -3,6 +3,7 @@
  */
 import { skeletonOf } from './confusables.ts';
 import {
+  APP_FOUNDER_ID,
   isCurrentMember,
   type MemberEntry,
   type MemberView,
@@ -31,6 +32,11 @@ export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
+/** Whether the group's ids were chosen by people. Those that the app has drawn mean nothing to the user. */
+export function hasTypedIds({ members }: { readonly members: readonly MemberEntry[] }): boolean {
+  return !members.some(({ id }) => id === APP_FOUNDER_ID);
+}
+
 /** Cached per member list, because every row needs the names and there may be many members. */
 const namesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
 
@@ -41,6 +47,46 @@ const namesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, st
 export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
   const before = namesCache.get(members);
   if (before !== undefined) return before;
+  /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
+  const namesakes = new Map<string, number>();
+  const made = uniqueNames(members, (member, isTaken) => {
+    const name = plainName(member);
+    const skeleton = skeletonOf(name);
+    let place = (namesakes.get(skeleton) ?? 0) + 1;
+    const numbered = (): string => (place === 1 ? name : `${name} (${place})`);
+    while (isTaken(numbered())) place += 1;
+    namesakes.set(skeleton, place);
+    return numbered();
+  });
+  namesCache.set(members, made);
+  return made;
+}
+
+/** Cache of {@link windowNamesOf}, per member list. */
+const windowNamesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
+
+/**
+ * The display names in a window. Where it shows ids, “Ann (2)” would read as the id 2, so the name is “Ann (id 3)” there.
+ * Exports and the terminal use {@link displayNamesOf}.
+ */
+export function windowNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
+  const before = windowNamesCache.get(members);
+  if (before !== undefined) return before;
+  if (!hasTypedIds({ members })) return displayNamesOf(members);
+  const made = uniqueNames(members, (member, isTaken) => {
+    let name = plainName(member);
+    while (isTaken(name)) name += ` (id ${member.id})`;
+    return name;
+  });
+  windowNamesCache.set(members, made);
+  return made;
+}
+
+/** Names each person by seniority. `freeName` must return a name that is not taken. */
+function uniqueNames(
+  members: readonly MemberEntry[],
+  freeName: (member: MemberEntry, isTaken: (name: string) => boolean) => string,
+): ReadonlyMap<PersonKey, string> {
   const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
   const timeOf = ({ admittedAt }: MemberEntry): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
@@ -48,23 +94,15 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
   );
   /** Skeletons of the names assigned so far. */
   const taken = new Set<string>();
-  /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
-  const namesakes = new Map<string, number>();
   const made = new Map<PersonKey, string>();
   for (const member of byAge) {
-    const name = plainName(member);
-    const skeleton = skeletonOf(name);
-    let place = (namesakes.get(skeleton) ?? 0) + 1;
-    const numbered = (): string => (place === 1 ? name : `${name} (${place})`);
-    while (taken.has(skeletonOf(numbered()))) place += 1;
-    namesakes.set(skeleton, place);
-    taken.add(skeletonOf(numbered()));
-    made.set(member.key, numbered());
+    const name = freeName(member, (wanted) => taken.has(skeletonOf(wanted)));
+    taken.add(skeletonOf(name));
+    made.set(member.key, name);
   }
   for (const { key, person } of members) {
     if (person !== undefined) made.set(key, made.get(person) ?? '');
   }
-  namesCache.set(members, made);
   return made;
 }
 
@@ -86,8 +124,11 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
 }
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */
-export function mentionCandidates(members: readonly MemberEntry[]): readonly Mention[] {
-  const names = [...displayNamesOf(members)].filter(([key]) => personOf(key, members) === key);
+export function mentionCandidates(
+  members: readonly MemberEntry[],
+  namesOf: typeof displayNamesOf = windowNamesOf,
+): readonly Mention[] {
+  const names = [...namesOf(members)].filter(([key]) => personOf(key, members) === key);
   return [
     EVERYBODY,
     ...names.map(([who, name]) => ({ name: name.replaceAll(/[\u2068\u2069]/g, ''), who })),
@@ -107,7 +148,8 @@ const MENTION_START = new RegExp(`${REFERENCE_START}@`, 'gu');
  */
 export function mentionsIn(text: string, members: readonly MemberEntry[]): readonly Mention[] {
   // Longest name first, so that "Ben Okafor" does not match as "Ben".
-  const names = mentionCandidates(members)
+  const names = [windowNamesOf, displayNamesOf]
+    .flatMap((namesOf) => mentionCandidates(members, namesOf))
     .map((mention): MentionCandidate => ({ ...mention, plain: comparable(mention.name) }))
     .sort((a, b) => b.plain.length - a.plain.length);
   const found = new Map<string, Mention>();

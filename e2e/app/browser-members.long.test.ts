@@ -40,7 +40,7 @@ test('a phone sends a photo and invites a phone; People marks both, and an admin
   await page.getByText(t.invite.newcomers(['Cleo'])).waitFor();
   await page.evaluate(() => history.back());
   await page.getByRole('dialog').waitFor({ state: 'hidden' });
-  await expect.poll(() => ada.page.getByText(t.browser.mark).count()).toBe(2);
+  await expect.poll(() => ada.page.getByRole('img', { name: t.browser.mark }).count()).toBe(2);
 
   await ada.page.getByRole('button', { name: t.settings.title }).click();
   const allowed = ada.page.getByRole('checkbox', { name: t.browser.allow });

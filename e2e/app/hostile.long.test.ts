@@ -42,7 +42,9 @@ async function expectUnhurt(app: AppDriver): Promise<void> {
     );
   await expect
     .poll(async () => new Set(await authors()))
-    .toEqual(new Set([members[0].name, 'Ada', 'adA\u0351\u0351\u0351\u0351', 'Peer 4', 'Ada (2)']));
+    .toEqual(
+      new Set([members[0].name, 'Ada', 'adA\u0351\u0351\u0351\u0351', 'Peer 4', 'Ada (id 9)']),
+    );
   const page = await app.page.evaluate(() => ({
     hurt: 'hurt' in window,
     isWide: [...document.querySelectorAll('body, .list, .details-body')].some(

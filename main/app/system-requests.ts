@@ -14,6 +14,7 @@ import type { DiskQuota } from '../peer/files/disk-quota.ts';
 import { createAttachmentHandlers } from './files/attachment-requests.ts';
 import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
+import { groupTitleOf } from '../peer/groups/group-card.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
@@ -57,7 +58,9 @@ export function createSystemHandlers(
     exportConversation: async ({ form, group }) => {
       const of = manager.get(group);
       if (!of?.open) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
-      const source = await of.open.queries.exportSource(of.card().name, showProgress);
+      const { status } = of.snapshot();
+      const title = (status && groupTitleOf(status)) || of.card().name;
+      const source = await of.open.queries.exportSource(title, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);

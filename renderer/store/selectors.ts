@@ -3,7 +3,6 @@ import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
-  APP_FOUNDER_ID,
   isCurrentMember,
   isLive,
   type MemberEntry,
@@ -13,7 +12,7 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { displayNamesOf, namesakesIn } from '../../shared/names.ts';
+import { hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
 import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
@@ -24,20 +23,18 @@ import { coloursOf, preferredColourOf } from './colours.ts';
 /** Maximum number of alternatives named when any one member is enough. */
 const AWAITED_MAX = 2;
 
-/** The display name for a peer id: “Ben”, “Ben (2)” for a duplicate name, or “Peer 3” for an unknown member. */
+/** The display name for a peer id, or “Peer 3” for an unknown member. Where ids are shown, every namesake has its id. */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
-  if (member !== undefined) return authorName(status, member.key);
+  if (status !== null && member !== undefined) {
+    const needsId = hasTypedIds(status) && namesakesIn(status.members).has(selfOf(member));
+    return needsId ? withId(status, id) : authorName(status, member.key);
+  }
   return status === null || hasTypedIds(status) ? `Peer ${id}` : t.people.newcomer;
 }
 
-/** Whether the group's ids were chosen by people. Those that the app has drawn mean nothing to the user. */
-export function hasTypedIds({ members }: PeerStatus): boolean {
-  return !members.some(({ id }) => id === APP_FOUNDER_ID);
-}
-
 /**
- * An author's display name: “Ann”, or “Ann (2)” for a duplicate name. “Somebody new” is a member who joined and went
+ * An author's display name: see {@link windowNamesOf}. “Somebody new” is a member who joined and went
  * offline while the user was away, and whose name no other member has relayed yet.
  */
 export function authorName(status: PeerStatus | null, key: PersonKey): string {
@@ -47,7 +44,7 @@ export function authorName(status: PeerStatus | null, key: PersonKey): string {
 
 /** An author's display name, or null if it is unknown. */
 export function knownAuthorName(status: PeerStatus | null, key: PersonKey): string | null {
-  return (status === null ? undefined : displayNamesOf(status.members).get(key)) ?? null;
+  return (status === null ? undefined : windowNamesOf(status.members).get(key)) ?? null;
 }
 
 /** A member's avatar colour, which the peer assigns in the order of admission. */

@@ -6,7 +6,7 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
 import type { Mention, PersonKey, Seq } from '../../shared/model.ts';
-import { displayNamesOf } from '../../shared/names.ts';
+import { windowNamesOf } from '../../shared/names.ts';
 import { isSelf } from '../store/selectors.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 import { truncateToLength } from '../../shared/markup/truncate.ts';
@@ -171,7 +171,7 @@ function MentionedName(props: { readonly who: PersonKey | null; readonly childre
   const { who } = props;
   const mentionsUser = useChat(({ status }) => who === null || isSelf(status, who));
   const name = useChat(({ status }) =>
-    status === null || who === null ? undefined : displayNamesOf(status.members).get(who),
+    status === null || who === null ? undefined : windowNamesOf(status.members).get(who),
   );
   return (
     <span className="mention" dir="auto" data-self={mentionsUser}>

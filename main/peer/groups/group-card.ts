@@ -45,7 +45,9 @@ export interface CardSource {
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const { conversation, error, invite, phase, stored, ref, status } = source;
   const title =
-    (status === null ? null : groupTitleOf(status)) ?? stored?.title ?? inviteGroupName(invite);
+    (status === null ? null : groupTitleOf(status, 'once')) ??
+    stored?.title ??
+    inviteGroupName(invite);
   const diverged = status?.diverged === true || stored?.diverged === true;
   const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
   const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
@@ -99,10 +101,11 @@ export function ownMemberOf({ key, members }: PeerStatus): MemberEntry | null {
 
 /**
  * The title of a group. An unnamed group is titled with the other members' names; null while no other
- * member is known.
+ * member is known. A window shows equal names `once`; files and stored data have `each`.
  */
 export function groupTitleOf(
   status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
+  equalNames: 'each' | 'once' = 'each',
 ): string | null {
   const { direct, groupName, members } = status;
   if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
@@ -111,10 +114,11 @@ export function groupTitleOf(
     (member) =>
       member.key !== selfOf(status) && member.departed !== true && isAdmittedMember(member),
   );
-  const names = others.map(({ name }) => name);
-  if (names.length === 0) return null;
-  if (names.length <= NAMED_MAX) return t.groups.ofPeople(names, 0);
-  return t.groups.ofPeople(names.slice(0, NAMED_MAX - 1), names.length - NAMED_MAX + 1);
+  if (others.length === 0) return null;
+  const all = others.map(({ name }) => name);
+  const names = equalNames === 'once' ? [...new Set(all)] : all;
+  const named = names.slice(0, all.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
+  return t.groups.ofPeople(named, all.length - named.length);
 }
 
 /** A short description of the group's problem; null if it has none. */

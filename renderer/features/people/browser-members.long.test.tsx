@@ -30,7 +30,9 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   const people = within(await screen.findByRole('list', { name: t.people.here }));
   const marked = people
     .getAllByRole('listitem')
-    .filter((row) => row.textContent.includes(t.browser.mark));
+    .filter((row) => within(row).queryByRole('img', { name: t.browser.mark }) !== null);
+  // Its words would wrap the line below the name.
+  expect(marked[0]?.textContent).not.toContain(t.browser.mark);
   expect(marked.map((row) => row.dataset['peer'])).toEqual(['2']);
   await userEvent.click(screen.getByRole('tab', { name: t.hood.title }));
   const quorum = within(screen.getByRole('region', { name: t.hood.quorum }));

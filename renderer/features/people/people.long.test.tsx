@@ -56,11 +56,33 @@ test('a small group has no search field', async () => {
 
 test('the removal dialog identifies which of two members with the same name is removed', async () => {
   const fake = await openClub();
-  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
+  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (id 9)' }));
   await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
-  const question = screen.getByRole('dialog', { name: 'Remove Ben (2)?' });
+  const question = screen.getByRole('dialog', { name: 'Remove Ben (id 9)?' });
   await waitFor(() => expect(question.textContent).toMatch(/In the group since .*2025/));
   expect(question.textContent).toContain('Who took my bike?');
   await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });
+});
+
+test.each([
+  ['first', [3, 1, 2]],
+  ['second', [1, 3, 2]],
+  ['last', [1, 2, 3]],
+])('of three with one name, the leader has its id if it joined %s', async (_, order) => {
+  const members = status().members.map((one) => {
+    return { ...one, name: 'root', since: order.indexOf(one.id) };
+  });
+  await openClub(status({ members }));
+  await within(people()).findByText('root (id 3)’s computer leads', { exact: false });
+  expect(document.body.textContent).not.toMatch(/root \(\d/);
+});
+
+test('the box above the members is gone while it would only repeat the header', async () => {
+  const relays = [{ url: 'wss://a.example', state: 'ok' }] as const;
+  const mailbox = { state: 'on', relays, unreachable: [], unposted: 0 } as const;
+  await openClub(status({ mailbox, peers: [], leader: null, established: false }));
+  await within(people()).findByRole('list', { name: 'Others' });
+  expect(people().querySelector('.situation')).toBeNull();
+  expect(screen.getByText('Your role')).toBeTruthy();
 });

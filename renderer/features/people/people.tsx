@@ -1,16 +1,16 @@
 /**
  * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
-import { ShieldCheck, TriangleAlert } from 'lucide-react';
+import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
   describeLastSeen,
   describeNamesake,
-  hasTypedIds,
   isLearner,
   lostVoters,
   otherMembersPresence,
@@ -40,12 +40,12 @@ export function PeopleTab({ situation }: { readonly situation: GroupHealth | nul
   }
   // A removed member receives no presence from the others.
   if (situation.kind === 'removed') return <SituationBox situation={situation} />;
+  // In an ordinary state the detail names the leader, which a phone leaves out.
+  const repeatsHeader =
+    situation.headline === situation.label && (isTouch || situation.detail === '');
   return (
     <>
-      {/* In an ordinary state the box would only repeat the header and name the leader. */}
-      {!(isTouch && situation.headline === situation.label) && (
-        <SituationBox situation={situation} />
-      )}
+      {!repeatsHeader && <SituationBox situation={situation} />}
       {otherMembersPresence(status) === 'none' && status.direct === undefined && (
         <InviteReminder status={status} />
       )}
@@ -198,6 +198,7 @@ function PersonRow({ person }: { readonly person: Person }) {
   const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
   const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
+  const isInBrowser = useChat(({ status }) => isLearner(status, key));
   return (
     <li className="person" data-peer={id} data-here={isHere}>
       <MemberAvatar who={key} size="medium" />
@@ -212,6 +213,9 @@ function PersonRow({ person }: { readonly person: Person }) {
       </button>
       <span className="person-marks">
         {isSelf && <span className="person-you">{t.words.you}</span>}
+        {isInBrowser && (
+          <Globe className="person-browser" size={14} role="img" aria-label={t.browser.mark} />
+        )}
         {isVerified && (
           <ShieldCheck
             className="person-compared"
@@ -237,9 +241,8 @@ function PersonHints({ person }: { readonly person: Person }) {
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isHere ? t.status.online : lastSeen;
-  const host = useChat(({ status }) => (isLearner(status, key) ? t.browser.mark : ''));
   // A phone's line is short of room, and the status panel names the ids that matter.
-  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, host, belonging, namesake];
+  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

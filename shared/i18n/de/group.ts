@@ -23,7 +23,7 @@ export const group = {
     noAnswer: 'Noch antwortet niemand',
     removed: 'Du wurdest entfernt',
     ofPeople: (names: readonly string[], others: number) =>
-      and(others === 0 ? names : [...names, `${others} andere`]),
+      and(others === 0 ? names : [...names, others === 1 ? 'noch jemand' : `${others} andere`]),
   },
 
   group: {

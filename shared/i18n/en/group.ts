@@ -25,7 +25,7 @@ export const group = {
     removed: 'You were removed',
     /** An unnamed group is named after its members. */
     ofPeople: (names: readonly string[], others: number) =>
-      and(others === 0 ? names : [...names, `${others} others`]),
+      and(others === 0 ? names : [...names, others === 1 ? '1 other' : `${others} others`]),
   },
 
   group: {

@@ -2,7 +2,7 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { Answer, GroupArgs, QueryHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
-import { displayNamesOf } from '../../../../shared/names.ts';
+import { displayNamesOf, windowNamesOf } from '../../../../shared/names.ts';
 import type { Attachment } from '../../../../shared/record/attachment.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../../shared/view/changes.ts';
@@ -62,7 +62,7 @@ export class ConversationQueries implements QueryHandlers {
   search(query: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, peer } = this.#options;
     const { members, topics = [] } = peer.status();
-    const [names, hiders] = [displayNamesOf(members), pendingHidingsOf(conversation.pending)];
+    const [names, hiders] = [windowNamesOf(members), pendingHidingsOf(conversation.pending)];
     return conversation.ask({ kind: 'search', ...query, names, topics, hiders });
   }
 

@@ -6,7 +6,7 @@ import type { ListedMessage } from '../../../../shared/ipc/overview.ts';
 import { plainText } from '../../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../../shared/markup/truncate.ts';
 import type { MessageId, PersonKey } from '../../../../shared/model.ts';
-import { displayNamesOf } from '../../../../shared/names.ts';
+import { windowNamesOf } from '../../../../shared/names.ts';
 import {
   type FoldedPending,
   foldPending,
@@ -39,7 +39,7 @@ export async function findInGroup(
   const { status, pending } = group.snapshot();
   const wanted = new Set(ids);
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
-  const names = displayNamesOf(status?.members ?? []);
+  const names = windowNamesOf(status?.members ?? []);
   return {
     messages: rows.filter(isText).map((row) => listed(group, names, row, [])),
     erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
@@ -63,7 +63,7 @@ export async function searchInGroup(
     open.queries.findMessages({ messages: edited }),
   ]);
   const { status, pending } = group.snapshot();
-  const names = displayNamesOf(status?.members ?? []);
+  const names = windowNamesOf(status?.members ?? []);
   const passes = searchFilterOf(
     typed,
     (author) => names.get(author) ?? '',

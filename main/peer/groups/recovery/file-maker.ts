@@ -8,7 +8,7 @@ import { hexOf } from '../../bytes.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
-import { ownMemberOf } from '../group-card.ts';
+import { groupTitleOf, ownMemberOf } from '../group-card.ts';
 import { rankedForDelivery, type Running } from '../user/running-group.ts';
 import { notReady } from '../error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
@@ -105,7 +105,10 @@ async function inviteTo(
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;
-  const [title, name] = [group.card().name, ownMemberOf(status)?.name ?? ''];
+  const [title, name] = [
+    groupTitleOf(status) || group.card().name,
+    ownMemberOf(status)?.name ?? '',
+  ];
   const [{ key, link }, offeredBy] = [made.value, [...devices.offeredBy(group.ref)]];
   return { invite: key, entry: { group: id, title, name, link, offeredBy } };
 }
