@@ -34,7 +34,7 @@ test.runIf(hasInterface)(
     await phone.app.untilOpen();
     await phone.tap(page.getByRole('button', { name: t.header.invite }).first());
     await phone.app.saveScreenshots('browser-founded');
-    await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.mailbox.switchOn }));
+    await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
     const invitation = await scanCode(phone.app);
     expect(invitation.split('#lockstep:')[0]).toBe(`${site.url}/join/`);
     await page.keyboard.press('Escape');

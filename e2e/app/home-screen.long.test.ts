@@ -14,6 +14,7 @@ import { finalTexts, groupOnSite, shownTexts, WEBRTC_ARGS } from './browser-peer
 import { launcher } from './launcher-per-test.ts';
 import { openMailWorld } from './mailbox-steps.ts';
 import { hasInterface, Phone, scanCode } from './phone.ts';
+import { ANY, like } from './text-patterns.ts';
 
 const { betterPlace } = english;
 
@@ -155,13 +156,13 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.tap(page.locator('form').getByRole('button', { name: t.start.start.button }));
   await tab.app.untilOpen();
   await tab.tap(page.getByRole('button', { name: t.header.invite }).first());
-  await tab.tap(page.getByRole('dialog').getByRole('button', { name: t.mailbox.switchOn }));
+  await tab.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
   await scanCode(tab.app);
   await page.keyboard.press('Escape');
   await tab.say('from the tab');
 
   const icon = await addIcon(tab, chat);
-  await icon.app.page.getByText(t.mailbox.joining.title).waitFor();
+  await icon.app.page.getByText(like(t.mailbox.joining.next(ANY, false))).waitFor();
   await icon.app.page.goto('about:blank');
   await page.goto(chat);
   await expect

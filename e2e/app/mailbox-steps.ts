@@ -4,6 +4,7 @@ import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
+import { ANY, like } from './text-patterns.ts';
 
 export interface MailWorld {
   readonly relays: readonly TestRelay[];
@@ -51,7 +52,7 @@ export async function foundWithMailbox(world: MailWorld) {
 export async function requestByMail(world: MailWorld, name: string, link: string): Promise<void> {
   const app = await world.open(name);
   await app.joinByLink(link);
-  await app.page.getByRole('heading', { name: t.mailbox.joining.title }).waitFor();
+  await app.page.getByText(like(t.mailbox.joining.next(ANY, false))).waitFor();
   await app.saveScreenshots('mailbox-joining');
   await closeUnasked(app);
 }

@@ -230,6 +230,11 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
     } as const;
     return over({ kind: 'diagnostics' }, { findings: [ben, { kind: 'only-here' }] });
   },
+  'invite-first': () => {
+    const members = [{ ...member(1), voter: true, admin: true as const }];
+    const app = appView({ groups: [groupCard({ mailbox: 'undecided' })] });
+    return over({ kind: 'invite' }, { ...talk(1, { status: status({ members }) }), app });
+  },
   compare: () => over({ kind: 'compare' }),
   person: () => over({ kind: 'person', who: keyOf(2) }, sceneOf('belonging')),
   'go-on': () => over({ kind: 'fork' }, sceneOf('lost')),
@@ -536,11 +541,28 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     }),
     hasTray: false,
   }),
+  'joining-by-mail': () => {
+    const invited = { by: 'Ben', to: 'Lake weekend' };
+    const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
+    const teaser = { description: 'Two days at the lake, in June.', pins };
+    const phase = { kind: 'joining', target: FAR, notice: null, mail: 'posted' } as const;
+    const hello = { text: 'Hello everybody!', sentAt: Date.now(), salt: '', isPosted: true };
+    return {
+      ...waitingFor('Ben', { early: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
+      snapshot: snapshot({ status: null, phase: { ...phase, invited, teaser } }),
+    };
+  },
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
   'joining-near': () => joining('silent', { invited: { by: 'Ben', to: 'Lake weekend' } }),
   'joining-too-far': () => joining('itself', { invited: { by: 'Ben', to: 'Lake weekend' } }),
   'joining-strangers': () => joining('others'),
+  'turned-away': () => {
+    const turnedAway = ['Mia', 'Maximilian'].map(
+      (name, at) => ({ invite: keyOf(50), why: 'used', who: keyOf(60 + at), name }) as const,
+    );
+    return { ...talk(14), app: appView({ groups: [groupCard({ turnedAway })] }) };
+  },
   'wrong-clock': () => {
     const notice = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
     return talk(1234, { notice });

@@ -1,7 +1,6 @@
 /** Empty state for a conversation without messages. It is laid out above the system notes, not over them. */
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Conversation } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
@@ -21,7 +20,6 @@ export function EmptyConversation(props: {
   const hasOthers = useChat(
     ({ status }) => status !== null && personsOf(status.members).length > 1,
   );
-  const hasMailbox = useChat(({ status }) => usesMailbox(status));
   const partner = useChat((state) =>
     state.status?.direct === undefined ? null : groupTitle(state),
   );
@@ -38,7 +36,7 @@ export function EmptyConversation(props: {
   return (
     <div className="list-empty">
       <h2>{words.title}</h2>
-      <p>{hasMailbox && !hasOthers ? t.mailbox.invite.nobodyYet : words.words}</p>
+      <p>{words.words}</p>
       <button
         type="button"
         className={hasOthers ? 'button' : 'button button-primary'}

@@ -14,7 +14,6 @@ import { isLanOnlyLink, isMailLink, seedsIn, trustLineFor } from '../../text/inv
 import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
-import { Probing } from '../mailbox/relay-probes.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
@@ -46,7 +45,7 @@ export function InviteDialog(props: {
         onAnswer={(where) => void choose(where)}
       />
       {problem !== '' && <p role="alert">{problem}</p>}
-      {isBusy && (mailbox.isBusy ? <Probing /> : <InviteInProgress reach={reach} />)}
+      {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
       {!isBusy && (reach !== null || isLoopbackOnly) && (
         <Invitation reach={reach} self={self} onHere={() => void choose('here')} />

@@ -3,9 +3,11 @@ import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, inviteView, keyOf, status } from '../../testing/samples.ts';
+import { sceneOf } from '../../testing/scenes.ts';
 
 const byMail = `${inviteView().link}&name=Choir&relay=a.example`;
 const onSite = `https://chat.example/join/#${byMail}`;
@@ -35,6 +37,20 @@ test('with a site, the QR code and the limit are in sight, and the invitation is
     { args: { text: `Join “Choir” in Lockstep, on your phone or computer:\n\n${onSite}` } },
   ]);
   expect(asked(fake, 'makeInvite')).toEqual([]);
+});
+
+test('a browser’s first invitation says where messages wait, and only creating it switches the mailbox on', async () => {
+  const { app, snapshot } = sceneOf('dialog-invite-first');
+  const fake = createFakeBridge({ snapshot, app: { ...app!, capabilities: BROWSER_CAPABILITIES } });
+  renderApp(fake);
+  await press(t.header.invite);
+  const create = await screen.findByRole('button', { name: t.invite.create });
+  expect(create.closest('dialog')?.textContent).toMatch(
+    /wait sealed on volunteers’ public servers/,
+  );
+  expect(asked(fake, 'chooseRelays')).toEqual([]);
+  await userEvent.click(create);
+  expect(asked(fake, 'chooseRelays')).toMatchObject([{ args: { own: null } }]);
 });
 
 test('an open invitation for fewer people is neither reused nor revoked', async () => {

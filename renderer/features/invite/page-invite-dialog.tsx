@@ -8,9 +8,9 @@ import { useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isSiteLink, trustLineFor } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
-import { Probing } from '../mailbox/relay-probes.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
+import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
@@ -25,17 +25,17 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
   );
 }
 
-/** On the site a browser is reached only through the mailbox, so an invitation without it would lead nowhere. */
+/** On the site a browser is reached only through the mailbox, so the first invitation switches it on. */
 function MailboxFirst() {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const explained = useChat(explainMailbox);
-  if (isBusy) return <Probing />;
+  if (isBusy) return <InviteInProgress reach={null} />;
   return (
     <div className="page-invite">
       <p>{explained}</p>
       {problem !== '' && <p role="alert">{problem}</p>}
       <button type="button" className="button button-primary" onClick={switchOn}>
-        {t.mailbox.switchOn}
+        {t.invite.create}
       </button>
     </div>
   );

@@ -148,16 +148,15 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{!wantsInvitation && <SayHello isByMail={phase.mail !== undefined} />}</p>
+          <p>{!wantsInvitation && phase.mail === undefined && <SayHello />}</p>
         )}
       </div>
     </form>
   );
 }
 
-function SayHello({ isByMail }: { readonly isByMail: boolean }) {
+function SayHello() {
   const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
   const isChat = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
-  if (hasWritten || isChat) return null;
-  return isByMail ? t.mailbox.joining.sayHello : t.joining.early.invite;
+  return hasWritten || isChat ? null : t.joining.early.invite;
 }

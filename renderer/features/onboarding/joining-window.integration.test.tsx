@@ -1,10 +1,13 @@
-/** Tests what the header says while a join request goes by mail. */
+/** Tests what the screen says while a join request goes by mail. */
 import { cleanup, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
+import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, groupCard, snapshot } from '../../testing/samples.ts';
+import { sceneOf } from '../../testing/scenes.ts';
 
 afterEach(cleanup);
 
@@ -19,3 +22,24 @@ test.each([
   const title = await screen.findByRole('heading', { level: 1, name: 'Hut' });
   expect(within(title.parentElement!).getByRole('paragraph').textContent).toBe(words);
 });
+
+test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
+  'on the host “$host”, a posted request looks like a chat with one sentence at its end',
+  async (capabilities) => {
+    const scene = sceneOf('joining-by-mail');
+    const fake = createFakeBridge({ ...scene, app: { ...scene.app!, capabilities } });
+    renderApp(fake);
+    await screen.findByText(t.mailbox.joining.next('Ben', false));
+    const main = screen.getByRole('main');
+    expect(within(main).queryAllByRole('heading')).toEqual([]);
+    expect(main.textContent).toMatch(/Two days.*The boat.*Hello everybody.*You are in as soon/);
+    const reminder = { name: t.mailbox.joining.tell('Ben') };
+    expect(screen.queryByRole('button', reminder)).toBeNull();
+
+    await userEvent.click(screen.getByRole('button', { name: t.words.details }));
+    const details = within(screen.getByRole('dialog'));
+    details.getByRole('button', reminder);
+    await userEvent.click(details.getByRole('button', { name: t.joining.cancel }));
+    expect(fake.requests.map(({ name }) => name)).toContain('cancelJoin');
+  },
+);

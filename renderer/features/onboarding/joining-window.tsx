@@ -2,16 +2,8 @@
  * The screen of a group that has not admitted the user yet. It resembles the conversation that will replace it, says
  * which member must come online, and already accepts messages.
  */
-import {
-  Bell,
-  Clock,
-  DoorClosed,
-  Laptop,
-  LoaderCircle,
-  type LucideIcon,
-  Mailbox,
-} from 'lucide-react';
-import { type ReactNode, use } from 'react';
+import { Bell, Clock, DoorClosed, Info, Laptop, LoaderCircle, type LucideIcon } from 'lucide-react';
+import { type ReactNode, use, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -26,6 +18,8 @@ import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { reachOf } from '../../text/reach.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
@@ -36,7 +30,6 @@ import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { GroupTeaser } from './group-teaser.tsx';
 import { NoteToSend } from './note-to-send.tsx';
-import { PageWelcome } from './page-welcome.tsx';
 import './joining-window.css';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
@@ -45,6 +38,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
   const hostNote = use(HostHint);
+  const isByMail = phase.mail !== undefined && phase.mail !== 'refused' && !isForbidden(phase);
   return (
     <div className="window">
       <div className="window-centre">
@@ -58,13 +52,15 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             <p className="header-words joining-state">{stateOf(phase)}</p>
           </div>
           {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
+          {isByMail && <MailDetails phase={phase} />}
         </header>
         <main className="window-main">
           <div className="joining">
             <div className="joining-column">
-              <Explanation phase={phase} />
+              {!isByMail && <Explanation phase={phase} />}
               {phase.teaser && phase.mail !== 'refused' && <GroupTeaser teaser={phase.teaser} />}
               <EarlyMessages />
+              {isByMail && <NextStep phase={phase} />}
             </div>
           </div>
           {phase.mail === 'posted' && hostNote}
@@ -79,6 +75,10 @@ function stateOf(phase: JoiningPhase): string {
   // The user may have opened a push notification that already announced the admission.
   if (phase.mail === 'checking') return t.joining.title;
   return needsInvitation(phase) ? t.joining.tooFar.inList : t.joining.inList;
+}
+
+function isForbidden({ notice }: JoiningPhase): boolean {
+  return notice === t.browser.forbidden;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
@@ -103,6 +103,43 @@ function CancelButton({ className }: { readonly className: string }) {
 function lacksOnlyMember(phase: JoiningPhase): boolean {
   if (phase.mail !== undefined) return true;
   return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
+}
+
+/** The request goes by mail, so the user has nothing to do: one line below the messages says what happens next. */
+function NextStep({ phase }: { readonly phase: JoiningPhase }) {
+  const { next, posting } = t.mailbox.joining;
+  const hasOthers = phase.invited?.people !== undefined;
+  return (
+    <p className="joining-step" role="status">
+      {phase.mail === 'posted' ? next(inviterIn(phase), hasOthers) : posting}
+    </p>
+  );
+}
+
+/** The header's button for what few users need while their request goes by mail. */
+function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
+  const [isOpen, setOpen] = useState(false);
+  const { comeBack, tell, toSend } = t.mailbox.joining;
+  const group = useChat(groupTitle);
+  const by = inviterIn(phase);
+  return (
+    <>
+      <IconButton Icon={Info} label={t.words.details} onClick={() => setOpen(true)} />
+      {isOpen && (
+        <Dialog title={t.words.details} onClose={() => setOpen(false)}>
+          <p>
+            {t.mailbox.explained} {comeBack}
+          </p>
+          <Until until={phase.invited?.until ?? 0} />
+          {phase.mail === 'posted' && <NoteToSend by={by} words={tell(by)} text={toSend(group)} />}
+          <div className="dialog-actions">
+            <DiagnosticsButton />
+            <CancelButton className="button" />
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
 }
 
 function Explanation({ phase }: { readonly phase: JoiningPhase }) {
@@ -134,31 +171,19 @@ function Until({ until }: { readonly until: number }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
-  const isPage = useCapabilities().host === 'browser';
-  const group = useChat(({ app }) => selectedGroup(app));
-  if (phase.notice === t.browser.forbidden) {
+  if (isForbidden(phase)) {
     return (
       <Head sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
-        {phase.notice}
+        {t.browser.forbidden}
       </Head>
     );
   }
   if (phase.mail === 'refused')
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
-  if (isPage && phase.mail !== undefined && group !== undefined)
-    return (
-      <PageWelcome
-        by={inviterIn(phase)}
-        group={group}
-        people={phase.invited?.people}
-        isPosted={phase.mail === 'posted'}
-      />
-    );
-  if (phase.mail === 'posted') return <InMailbox phase={phase} />;
   if (phase.notice === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
-        {phase.mail === 'posting' ? t.mailbox.joining.posting : t.joining.words}
+        {t.joining.words}
       </Head>
     );
   }
@@ -184,24 +209,6 @@ function Head(props: {
         <h2>{props.title}</h2>
         <p>{props.children}</p>
       </div>
-    </>
-  );
-}
-
-/** The request waits on a relay, so neither side has to stay online. */
-function InMailbox({ phase }: { readonly phase: JoiningPhase }) {
-  const { comeBack, mayClose, title, words } = t.mailbox.joining;
-  const by = inviterIn(phase);
-  return (
-    <>
-      <Head sign={<Mailbox size={24} />} isGood title={title}>
-        {words(by, phase.invited?.people !== undefined)}
-      </Head>
-      <ul className="joining-next">
-        <Next Icon={Laptop} title={mayClose}>
-          <p>{comeBack}</p>
-        </Next>
-      </ul>
     </>
   );
 }

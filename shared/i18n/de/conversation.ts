@@ -24,8 +24,7 @@ export const conversation = {
       'Das ist zu viel zum Kopieren. „Exportieren …“ im Menü der Gruppe speichert die ganze Unterhaltung.',
     emptyAlone: {
       title: 'Deine Gruppe ist bereit',
-      words:
-        'Noch bist du allein. Lade die anderen ein: Solange dein Lockstep offen ist, können sie beitreten.',
+      words: 'Noch ist niemand sonst dabei.',
     },
     empty: {
       title: 'Sag Hallo',

@@ -9,6 +9,7 @@ const into = (group: string): string => (group === '' ? 'in meine Gruppe' : `zu 
 export const invite = {
   invite: {
     title: 'Leute einladen',
+    create: 'Einladung erstellen',
     making: 'Die Einladung wird erstellt …',
     where: 'Wo sind die anderen?',
     places: {
@@ -92,7 +93,7 @@ export const invite = {
     },
     site: {
       label: 'Lockstep-Website für Einladungen',
-      hint: 'Handys öffnen deine Einladungen dort, also gib nur eine ein, der du vertraust. Leer: die der App, falls sie eine hat.',
+      hint: 'Handys öffnen deine Einladungen dort, also gib nur eine ein, der du vertraust.',
       wrong: 'Gib eine Adresse wie https://schule.example ein.',
       save: 'Speichern',
     },

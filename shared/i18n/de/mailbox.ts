@@ -15,7 +15,7 @@ export const mailbox = {
     explained:
       'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
     explainedWithFiles:
-      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Nachrichten- und Dateiservern von Freiwilligen, meist einige Tage lang.',
+      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
     serversSee:
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
@@ -38,7 +38,7 @@ export const mailbox = {
     unavailable: 'Lockstep wurde ohne Briefkasten gestartet.',
     standing: {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',
-      on: 'An. Nachrichten warten auf die, die weg sind.',
+      on: 'An. Nachrichten warten auf Abwesende.',
       partly: 'An, aber nicht für alle.',
       down: 'Gerade geht kein Server. Lockstep versucht es weiter.',
       out: 'Die Gruppe nutzt ihn, aber deine App macht nicht mit.',
@@ -103,8 +103,6 @@ export const mailbox = {
       off: (who: string) => `${who} hat den Briefkasten ausgeschaltet`,
     },
     invite: {
-      nobodyYet:
-        'Noch ist niemand sonst dabei. Lade die anderen ein: Ihr müsst nicht gleichzeitig online sein.',
       anyTime:
         'Sie können sofort schreiben und sehen den Chat, sobald ein Mitglied Lockstep öffnet.',
       trust:
@@ -115,29 +113,19 @@ export const mailbox = {
         'Deine Anfrage und die Nachrichten der Gruppe warten außerdem verschlüsselt auf den Servern, die die Einladung nennt.',
     },
     joining: {
-      posting: 'Deine Anfrage wird in den Briefkasten der Gruppe gelegt.',
-      title: 'Du kannst schon schreiben',
-      words: (by: string, hasOthers: boolean) =>
-        `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du nicht online bist.`,
-      mayClose: 'Du kannst Lockstep schließen',
-      comeBack: 'Öffne es in den nächsten Tagen wieder: Der Briefkasten hebt nichts lange auf.',
-      sayHello: 'Sag Hallo, wenn du magst.',
+      posting: 'Einen Moment.',
+      next: (by: string, hasOthers: boolean) =>
+        `Du bist dabei, sobald ${admitter(by, hasOthers)} Lockstep öffnet, auch wenn du dann offline bist.`,
+      comeBack: 'Öffne Lockstep in den nächsten Tagen wieder.',
+      tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
+      toSend: (group: string) =>
+        `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       ended: {
         title: 'Diese Einladung gilt nicht mehr',
         words: (by: string) =>
           `Sie ist abgelaufen oder wurde zurückgenommen. Bitte ${by || 'die Person, von der sie kommt,'} um eine neue.`,
         ask: 'Um eine neue bitten',
         toSend: 'Deine Einladung zu Lockstep gilt nicht mehr. Schickst du mir eine neue?',
-      },
-      inBrowser: {
-        invitedBy: (by: string) => `${by} hat dich eingeladen`,
-        posting: 'Einen Moment.',
-        title: 'Du kannst schon schreiben',
-        next: (by: string, hasOthers: boolean) =>
-          `Die bisherigen Nachrichten erscheinen, sobald ${admitter(by, hasOthers)} Lockstep öffnet. Deine kommen dann an, auch wenn du die Seite schließt.`,
-        tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
-        toSend: (group: string) =>
-          `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       },
     },
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',

@@ -24,8 +24,7 @@ export const conversation = {
       'That is too much to copy. “Export…” in the group’s menu saves the whole conversation.',
     emptyAlone: {
       title: 'Your group is ready',
-      words:
-        'Nobody else is in it yet. Invite the others: they can join while your Lockstep is open.',
+      words: 'Nobody else is in it yet.',
     },
     empty: {
       title: 'Say hello',

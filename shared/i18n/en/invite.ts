@@ -8,6 +8,7 @@ const named = (group: string): string => (group === '' ? 'my group' : `“${grou
 export const invite = {
   invite: {
     title: 'Invite people',
+    create: 'Create invitation',
     making: 'Making an invitation…',
     where: 'Where are the others?',
     places: {
@@ -95,7 +96,7 @@ export const invite = {
     },
     site: {
       label: 'Lockstep website for invitations',
-      hint: 'Phones open your invitations there, so enter only one that you trust. Empty: the app’s own, if it has one.',
+      hint: 'Phones open your invitations there, so enter only one that you trust.',
       wrong: 'Enter an address like https://school.example.',
       save: 'Save',
     },

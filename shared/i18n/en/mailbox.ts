@@ -16,11 +16,11 @@ export const mailbox = {
     explained:
       'Messages for people who are away wait sealed on volunteers’ public servers, usually for some days.',
     explainedWithFiles:
-      'Messages and files for people who are away wait sealed on volunteers’ public message and file servers, usually for some days.',
+      'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for some days.',
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise: 'A server may lose what it is given. That arrives when members are online together.',
-    offer: 'With the mailbox, nobody has to be online at the same time.',
+    offer: 'With the mailbox, you need not be online together.',
     switchOn: 'Switch the mailbox on',
     switchOff: 'Switch it off for everybody',
     chooseAgain: 'Choose servers again',
@@ -29,7 +29,7 @@ export const mailbox = {
     nonePasses:
       'No mailbox server works from here right now. Until one does, messages arrive only while people are online together.',
     askAdmin: (admins: readonly string[]) =>
-      `${admins.length === 0 ? 'An admin' : or(admins)} can switch on the mailbox, so that nobody has to be online at the same time.`,
+      `${admins.length === 0 ? 'An admin' : or(admins)} can switch the mailbox on, so that you need not be online together.`,
     onlyAdmins: (admins: readonly string[]) =>
       `Only ${admins.length === 0 ? 'an admin' : or(admins)} can change this for the group.`,
     stayOut: 'Keep my app out of it',
@@ -38,7 +38,7 @@ export const mailbox = {
     unavailable: 'Lockstep was started without the mailbox.',
     standing: {
       off: 'Off. Messages arrive while people are online together.',
-      on: 'On. Messages wait for those who are away.',
+      on: 'On. Messages wait for people who are away.',
       partly: 'On, but not for everybody.',
       down: 'No server works right now. Lockstep keeps trying.',
       out: 'The group uses it, but your app stays out.',
@@ -104,7 +104,6 @@ export const mailbox = {
       off: (who: string) => `${who} switched the mailbox off`,
     },
     invite: {
-      nobodyYet: 'Nobody else is in it yet. Invite the others: you need not be online together.',
       anyTime: 'They can write at once, and see the chat when a member next opens Lockstep.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
@@ -114,29 +113,19 @@ export const mailbox = {
         'Your request and the group’s messages also wait sealed on the servers that the invitation names.',
     },
     joining: {
-      posting: 'Leaving your request in the group’s mailbox.',
-      title: 'You can write now',
-      words: (by: string, hasOthers: boolean) =>
-        `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you are not online.`,
-      mayClose: 'You can close Lockstep',
-      comeBack: 'Open it again in the next days: the mailbox keeps things only for a while.',
-      sayHello: 'Say hello, if you like.',
+      posting: 'One moment.',
+      next: (by: string, hasOthers: boolean) =>
+        `You are in as soon as ${admitter(by, hasOthers)} opens Lockstep, even if you are offline then.`,
+      comeBack: 'Open Lockstep again in the next days.',
+      tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
+      toSend: (group: string) =>
+        `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       ended: {
         title: 'This invitation no longer works',
         words: (by: string) =>
           `It has run out, or was taken back. Ask ${by || 'the person who sent it'} for a new one.`,
         ask: 'Ask for a new one',
         toSend: 'Your invitation to Lockstep no longer works. Could you send me a new one?',
-      },
-      inBrowser: {
-        invitedBy: (by: string) => `${by} has invited you`,
-        posting: 'One moment.',
-        title: 'You can write now',
-        next: (by: string, hasOthers: boolean) =>
-          `The earlier messages appear as soon as ${admitter(by, hasOthers)} opens Lockstep. Yours arrive then, even if you close this page.`,
-        tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
-        toSend: (group: string) =>
-          `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       },
     },
     closing: 'Lockstep is still trying to leave that in the mailbox.',
