@@ -10,7 +10,7 @@ declare global {
   }
 }
 
-/** The bridge that the preload script exposed; undefined in an ordinary browser. */
+/** The bridge that the preload script, or the browser peer's page, has exposed; undefined if neither has. */
 export function findBridge(): LockstepBridge | undefined {
   return window.lockstep;
 }

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
-/** True from the first effect until unmount. */
+/** True from the first render until unmount. */
 export function useMounted(): Readonly<RefObject<boolean>> {
   const mounted = useRef(true);
   useEffect(() => {

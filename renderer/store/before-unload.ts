@@ -8,7 +8,7 @@ export function onBeforeUnload(work: () => Promise<unknown>): () => void {
   return listen('pagehide', work);
 }
 
-/** For work that a quit would undo: the app waits for it, or asks the user. Returns an unsubscribe function. */
+/** Registers work that quitting would abort: the app waits for it, or asks the user. Returns an unsubscribe function. */
 export function onBeforeQuit(work: () => Promise<unknown>): () => void {
   return listen('beforequit', work);
 }

@@ -149,7 +149,7 @@ export interface ChatState {
    * than the renderer's.
    */
   readonly settingsUnsaved: number;
-  /** The group's state is that of the last visit, until the first snapshot arrives. */
+  /** The selected group's state comes from a cache of the last visit; false once the first snapshot has arrived. */
   readonly isCached: boolean;
   readonly phase: GroupPhase | LocalPhase;
   readonly status: PeerStatus | null;

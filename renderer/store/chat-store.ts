@@ -34,7 +34,7 @@ import { createIpcRequests, describeFailure, type IpcRequests } from './requests
 import { topicFor } from './topics.ts';
 import { createCommandRunner } from './ui-commands.ts';
 
-/** Maximum number of messages per request. */
+/** Maximum number of referenced messages that one `findMessages` request looks up. */
 const LOOKUP_BATCH_MAX = 100;
 
 export interface ChatStore {
@@ -310,7 +310,7 @@ function createReferences(
     saveDraftTarget(draftTarget);
   }
 
-  /** Batches all messages that one render needs into one request. */
+  /** Looks up the messages that one render needs in one request. Those beyond {@link LOOKUP_BATCH_MAX} are dropped. */
   async function load(): Promise<void> {
     const group = store.getState().app.selected;
     const messages = [...wanted].slice(0, LOOKUP_BATCH_MAX);
@@ -379,7 +379,7 @@ function createFeed(
     }
     const opens = event.kind === 'phase-changed' && event.payload.kind === 'open';
     apply(event);
-    // The snapshot has the changes from before the group was reported open.
+    // Changes from before the group was reported open reach the renderer only through a new snapshot.
     if (opens) refresh();
   }
 
@@ -511,7 +511,7 @@ function createPageLoader(
 function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
-    // A mark also covers the pending messages, of which a cached screen may lack some.
+    // A read mark also covers all pending messages, and a cached screen may not show all of them.
     if (app.selected === null || phase.kind !== 'open' || state.isCached) return;
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;

@@ -1,4 +1,4 @@
-/** Selectors for what the window knows of direct chats beside their logs. Pure. */
+/** Selectors for the direct chats and chat invitations in `AppView.direct`, which are known apart from any group's log. Pure. */
 import type { AppView, ChatFace, DirectChatView, GroupRef } from '../../shared/ipc/contract.ts';
 import type { ChatState } from './chat-state.ts';
 import { attachmentUrl } from './files/file-url.ts';
@@ -18,7 +18,7 @@ export function shownDirectChat({ app }: ChatState): DirectChatView | undefined 
   return chatById(app, app.shownInvitation ?? selectedGroup(app)?.group);
 }
 
-/** The id of the direct chat on screen, if it has not admitted the user yet; otherwise null. A refusal has its own screen. */
+/** The id of the direct chat on screen while the user awaits admission to it; otherwise null. A refused join has its own screen. */
 export function earlyChatId({ app, phase }: ChatState): string | null {
   if (app.shownInvitation !== undefined) return app.shownInvitation;
   const card = selectedGroup(app);

@@ -387,7 +387,10 @@ function attentionAt(
   return withDividerPlaced(attention, conversation);
 }
 
-/** The read state that survives another snapshot of the same group. The rows below the divider may count as read by now. */
+/**
+ * The read state that is kept when the same group's snapshot is loaded again. The unread divider is kept if the snapshot has nothing
+ * unread, since the rows below the divider may have been marked as read meanwhile.
+ */
 function keptAttention(
   { attention, conversation }: ChatState,
   snapshot: GroupSnapshot,
@@ -439,7 +442,8 @@ function incomingIn(
     seq,
     count: 1,
   }));
-  // The skipped batch starts at or shortly after the previous last sequence number. Outside a topic it has no read messages.
+  // The first seq of the skipped batch is unknown, so use a lower bound: the one after the previous last seq. Outside a topic view
+  // the batch contains no read messages, so it also starts after `readTo`.
   const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
   if (skipped !== null)
     incoming.unshift({ ...skipped, id: null, place: skipped.first, seq: start });
@@ -496,13 +500,13 @@ function isHistory(
   return sentAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
 }
 
-/** A message over a connection that is this much older than the user's visit has waited for it, milliseconds. */
-const WAITED_MS = 60_000;
+/** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation, milliseconds. */
+const MISSED_AFTER_MS = 60_000;
 
 /** A message may arrive after the user has returned, so only its timestamp shows that it was missed. */
 function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number): boolean {
   if (status === null) return false;
-  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - WAITED_MS;
+  if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - MISSED_AFTER_MS;
   return sentAt < (cameAt ?? (isAlone(status) ? Infinity : 0));
 }
 
@@ -559,7 +563,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   };
 }
 
-/** Updates cached rows, whose changes are reported too. Also caches selected messages that have just become final. */
+/** Applies changed rows to the `referenced` cache, and adds the selected messages that have just become final. */
 function referencedAfter(
   { selection, referenced }: ChatState,
   rows: readonly Row[],

@@ -14,22 +14,22 @@ import {
 import { t } from '../../shared/i18n/texts.ts';
 
 /** Group requests default to the selected group. */
-interface Here {
+interface OptionalGroup {
   readonly group?: GroupRef;
 }
 
-type ArgsHere<Name extends RequestName> =
+type RequestArgs<Name extends RequestName> =
   Args<Name> extends { readonly group: GroupRef }
     ? keyof Args<Name> extends 'group'
-      ? [args?: Here]
-      : [args: Here & Omit<Args<Name>, 'group'>]
+      ? [args?: OptionalGroup]
+      : [args: OptionalGroup & Omit<Args<Name>, 'group'>]
     : keyof Args<Name> extends never
       ? // Makes it a type error to use the request as an event handler, which would send the event.
         [args?: Readonly<Record<string, never>>]
       : [args: Args<Name>];
 
 export type IpcRequests = {
-  readonly [Name in RequestName]: (...args: ArgsHere<Name>) => Promise<Answer<Name>>;
+  readonly [Name in RequestName]: (...args: RequestArgs<Name>) => Promise<Answer<Name>>;
 };
 
 /** Binds the requests to a bridge; `selected` returns the selected group. */

@@ -23,7 +23,10 @@ import { coloursOf, preferredColourOf } from './colours.ts';
 /** Maximum number of alternatives named when any one member is enough. */
 const AWAITED_MAX = 2;
 
-/** The display name for a peer id, or “Peer 3” for an unknown member. Where ids are shown, every namesake has its id. */
+/**
+ * The display name for a peer id. In a group whose ids were typed by users, members who share a name get their id appended, and an
+ * unknown member is “Peer 3”. In other groups an unknown member is “Somebody new”.
+ */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
   const member = status === null ? undefined : holderOf(status, id);
   if (status !== null && member !== undefined) {
@@ -202,10 +205,10 @@ export function peopleOf(status: PeerStatus): {
   const devices = members.map((member): Person => {
     const { id, key } = member;
     const isThis = key === status.key;
-    const speaker = peers.get(id);
-    const peer = speaker?.key === key ? speaker : undefined;
+    const peerWithId = peers.get(id);
+    const peer = peerWithId?.key === key ? peerWithId : undefined;
     // Other peers refuse a diverged peer, but are online nonetheless.
-    const answers = peer?.connected === true && (!peer.suspected || status.diverged);
+    const isResponsive = peer?.connected === true && (!peer.suspected || status.diverged);
     const isLeader = key === leader;
     // A browser connects to few members, so presence between it and the rest is known only indirectly.
     const isHeard = member.heard === true && (isBrowser || member.learner === true);
@@ -217,12 +220,12 @@ export function peopleOf(status: PeerStatus): {
       isSelf: selfOf(member) === selfOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
-      isHere: isThis || answers || isLeader || isHeard,
+      isHere: isThis || isResponsive || isLeader || isHeard,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
     };
   });
-  const people = withoutDevices(status, devices);
+  const people = onePerPerson(status, devices);
   const rank = ({ isSelf }: Person): number => (isSelf ? 0 : 1);
   const inOrder = people.toSorted((a, b) => rank(a) - rank(b) || t.compare(a.name, b.name));
   return {
@@ -231,8 +234,11 @@ export function peopleOf(status: PeerStatus): {
   };
 }
 
-/** One entry for each person: that of their leading device, or else of one that is online. A person may have no device left. */
-function withoutDevices(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
+/**
+ * Merges devices into one entry per person, preferring the device that is the leader, then one that is online. A person without a
+ * current device gets an offline entry.
+ */
+function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
   const weight = ({ isHere, isLeader }: Person): number => Number(isHere) + Number(isLeader);
   const best = new Map(
     devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),

@@ -1,13 +1,13 @@
 /**
- * State that the site's static pages and the browser peer share through the storage of their common origin. No URL can
- * write there. Where the storage is blocked, both show their forms.
+ * State that the site's static pages and the browser peer share through the web storage of their common origin. Unlike a URL
+ * parameter, a crafted link cannot set it. If the storage is blocked, both fall back to showing their forms.
  */
 
 /** Key prefix, followed by a group's id, base64url. */
 const JOINED = 'lockstep joined ';
 const ACCEPTED = 'lockstep accepted';
 
-/** Null where the storage is blocked or full. */
+/** Runs an access to web storage. Returns null if it throws, as when the storage is blocked or full. */
 export function ifStored<T>(use: () => T): T | null {
   try {
     return use();
@@ -23,7 +23,7 @@ export function noteJoined(group: string, isJoined: boolean): void {
   );
 }
 
-/** Without `group`: any group. */
+/** Whether this browser is a member of the group or awaits admission; without `group`, of any group. */
 export function hasJoined(group = ''): boolean {
   return (
     ifStored(() => Object.keys(localStorage).some((key) => key.startsWith(JOINED + group))) === true

@@ -105,7 +105,7 @@ export function createCommandRunner(
   });
 
   /** The state as it will be once the requested group is selected. */
-  function soon(state: ChatState): ChatState {
+  function withRequestedGroup(state: ChatState): ChatState {
     return wanted === null ? state : { ...state, app: { ...state.app, selected: wanted.group } };
   }
 
@@ -124,13 +124,13 @@ export function createCommandRunner(
         show(null);
         return;
       case 'next-group':
-        show(neighbour(soon(state).app, 1));
+        show(neighbour(withRequestedGroup(state).app, 1));
         return;
       case 'previous-group':
-        show(neighbour(soon(state).app, -1));
+        show(neighbour(withRequestedGroup(state).app, -1));
         return;
       case 'next-unread':
-        show(nextUnread(soon(state)));
+        show(nextUnread(withRequestedGroup(state)));
         return;
       default:
         runInPlace(state, command, actions);

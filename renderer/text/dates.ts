@@ -17,14 +17,14 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 
 function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
   // Shift the timestamp so that formatting it in UTC gives the local time.
-  const here = at - new Date(at).getTimezoneOffset() * 60_000;
-  if (!isTime(here)) return t.dates.unknown;
+  const localTime = at - new Date(at).getTimezoneOffset() * 60_000;
+  if (!isTime(localTime)) return t.dates.unknown;
   const written = locale();
   const name = written + JSON.stringify(options);
   const format =
     formats.get(name) ?? new Intl.DateTimeFormat(written, { ...options, timeZone: 'UTC' });
   formats.set(name, format);
-  return format.format(here);
+  return format.format(localTime);
 }
 
 /** Machine-readable ISO 8601; undefined for an invalid timestamp. */
@@ -134,6 +134,6 @@ export function formatFull(at: number): string {
 
 /** A timestamp that is valid in a file name: `2026-12-24 18.30.05`. */
 export function formatForName(at: number): string {
-  const here = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
-  return here.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
+  const localTime = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
+  return localTime.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
 }

@@ -15,16 +15,18 @@ const PRIVATE =
   /^(?:10\.|192\.168\.|192\.0\.[02]\.|172\.(?:1[6-9]|2\d|3[01])\.|169\.254\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.|\[|[^.\s]+$)|\.local$/;
 
 /** Whether an address is a DHT key, which reaches a computer wherever it is. */
-export function isDhtAddress(place: string): boolean {
-  return place.endsWith('.dht.alt:1');
+export function isDhtAddress(address: string): boolean {
+  return address.endsWith('.dht.alt:1');
 }
 
 /**
  * The widest reach among these addresses, each `HOST:PORT` or `ID:HOST:PORT`. Nothing can be inferred from a malformed
  * one.
  */
-export function reachOf(places: readonly string[]): Reach {
-  const hosts = places.map((place) => place.replace(/^\d+:(?=.*:)/, '').replace(/:\d+$/, ''));
+export function reachOf(addresses: readonly string[]): Reach {
+  const hosts = addresses.map((address) =>
+    address.replace(/^\d+:(?=.*:)/, '').replace(/:\d+$/, ''),
+  );
   if (hosts.every((host) => LOOPBACK.test(host))) return 'computer';
   return hosts.every((host) => LOOPBACK.test(host) || PRIVATE.test(host))
     ? 'network'
@@ -36,10 +38,11 @@ export function reachOf(places: readonly string[]): Reach {
  * reachable through the DHT: firewalls often block even a public address.
  */
 export function isReachableFromInternet(
-  places: readonly string[],
+  addresses: readonly string[],
   self: PeerId,
   anywhere: Reachability,
 ): boolean {
-  const isFound = (place: string): boolean => anywhere === 'on' || !place.startsWith(`${self}:`);
-  return reachOf(places.filter(isFound)) === 'everywhere';
+  const isFound = (address: string): boolean =>
+    anywhere === 'on' || !address.startsWith(`${self}:`);
+  return reachOf(addresses.filter(isFound)) === 'everywhere';
 }

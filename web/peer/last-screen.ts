@@ -12,7 +12,7 @@ export const LAST_SCREEN_FILE = 'last-screen';
 /** Groups that would make the file longer are left out; characters. */
 const LENGTH_MAX = 1_000_000;
 
-/** The rest of an `AppView` is about things in progress, and may hold invites. */
+/** The part of `AppView` that is cached. The other fields describe operations in progress, and may contain invites. */
 export type LastApp = Pick<AppView, 'capabilities' | 'direct' | 'groups' | 'region' | 'settings'>;
 
 export interface LastScreen {
@@ -21,7 +21,7 @@ export interface LastScreen {
 }
 
 interface Header {
-  /** Only the build that has written the file reads it, so its shape is no stored format. */
+  /** The build that wrote the file. Other builds ignore the file, so its format needs no compatibility. */
   readonly build: string;
   readonly app: LastApp;
   /** The group of each following line. An opening without a tapped notification shows the first. */

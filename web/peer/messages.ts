@@ -23,7 +23,10 @@ export interface PageFacts {
   /** The group of the notification that has opened the page, by ref or by id. */
   readonly tapped: string | null;
   readonly parcel: OfferedParcel | null;
-  /** The user has confirmed that no icon has the groups of this retired tab. */
+  /**
+   * In a retired tab (worker/hand-over.ts): the user has confirmed that no Home Screen app has its groups, so the tab may run them
+   * again.
+   */
   readonly resumes: boolean;
   readonly language: string;
   readonly records: boolean;
@@ -46,14 +49,14 @@ export type WantedFile =
   | { readonly group: GroupRef; readonly message: MessageId };
 
 /**
- * Each is answered with a value: that of the request, a `File` or null, `DeviceLinks`, or null once the group has opened
- * or the peers have closed.
+ * A call from the page to the worker. The result is: for `request` the request's result, for `file` a `File` or null, for
+ * `device-links` the `DeviceLinks`, and for `open` and `close` null, once the group has opened or all peers have closed.
  */
 export type Question =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
   | { readonly kind: 'device-links' }
-  /** The page shows this group's last screen. */
+  /** Opens the group whose cached screen (last-screen.ts) the page is showing. */
   | { readonly kind: 'open'; readonly group: GroupRef }
   | { readonly kind: 'close' };
 

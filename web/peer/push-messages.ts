@@ -22,7 +22,10 @@ export type NotificationNews =
       readonly body: string;
     }
   | { readonly kind: 'group-read'; readonly group: GroupRef }
-  /** Names members that were removed, and groups that were joined or left. A VAPID key that is older than one of them is replaced. */
+  /**
+   * Events that call for a new VAPID key: the keys of former members, revoked invites, and groups that were joined or left. The page
+   * rotates a key that predates any of them.
+   */
   | { readonly kind: 'removals'; readonly removals: readonly string[] };
 
 /** What a tap on a notification shows. */

@@ -24,7 +24,8 @@ async function install(): Promise<void> {
   const cache = await caches.open(CACHE);
   await cache.addAll(BUILD.first);
   await cache.put(scope, page);
-  // An update may wait until its own files are gone. A first build is completed later, at the page's request.
+  // An update may wait for activation until the server has dropped its files, so cache them all now. At the first installation the
+  // page requests that later.
   if (self.registration.active !== null) await complete();
 }
 
@@ -89,7 +90,7 @@ async function showPush(data: PushMessageData | null): Promise<void> {
     renotify: tag !== '' && !isFocused,
   };
   await self.registration.showNotification(title || 'Lockstep', options);
-  // A page that has only the mailbox is open without the sender's knowing.
+  // The sender cannot know that a page without connections is open, and pushes anyway. Close the notification if the page has the focus.
   if (isFocused && tag !== '')
     for (const shown of await self.registration.getNotifications({ tag })) shown.close();
 }

@@ -1,4 +1,4 @@
-/** The words for an archive's times, contents and refusals. */
+/** User-facing text for an archive's timestamps, contents and parse errors. */
 import {
   ARCHIVE_BYTES_MAX,
   ARCHIVE_MESSAGES_MAX,

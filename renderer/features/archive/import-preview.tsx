@@ -34,7 +34,7 @@ export function ImportPreview(props: {
   );
   const [state, setState] = useState<'asking' | 'packing' | 'too-large'>('asking');
   const mounted = useMounted();
-  // The button that chose the file or the chat is gone.
+  // The button that chose the file or the chat has unmounted, so the preview takes the focus.
   const start = useRef<HTMLDivElement>(null);
   useEffect(() => start.current?.focus(), []);
 

@@ -383,8 +383,8 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
 }
 
 /**
- * Fixed-height status line, usually empty: an error, the remaining length, the typing indicator, help, or why messages are
- * pending.
+ * Fixed-height status line, usually empty. It shows the first that applies: an error, the text's size near the limit, a spoiler
+ * warning, the typing indicator, why messages are pending, or formatting help.
  */
 function ComposerLine(props: {
   readonly error: string | null;

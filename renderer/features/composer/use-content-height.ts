@@ -20,7 +20,7 @@ export function useContentHeight(field: RefObject<HTMLTextAreaElement | null>, t
 function fit(field: HTMLTextAreaElement | null): void {
   if (field === null) return;
   const { offsetHeight, scrollTop, style } = field;
-  // The margin holds the field's place while it is measured: the conversation above would lose its scroll position.
+  // While the field is collapsed for measuring, a margin fills its space; otherwise the conversation would lose its scroll position.
   Object.assign(style, { height: '0', marginTop: `${offsetHeight}px` });
   Object.assign(style, { height: `${field.scrollHeight}px`, marginTop: '' });
   field.scrollTop = scrollTop;

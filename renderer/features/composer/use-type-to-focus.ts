@@ -6,7 +6,7 @@ import type { RefObject } from 'react';
 export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      if (event.defaultPrevented || !isTyping(event) || belongsTo(event.target)) return;
+      if (event.defaultPrevented || !isTyping(event) || handlesOwnKeys(event.target)) return;
       // The character is inserted after this event, into the element that has the focus by then.
       field.current?.focus();
     }
@@ -50,7 +50,7 @@ export function isTyping(event: KeyboardEvent): boolean {
 }
 
 /** Inputs, menus and popovers handle their own keys, and an open modal dialog makes the composer inert. */
-function belongsTo(target: EventTarget | null): boolean {
+function handlesOwnKeys(target: EventTarget | null): boolean {
   if (document.querySelector('dialog[open]') !== null) return true;
   const owners = 'input, textarea, select, [role="menu"], [role="dialog"]';
   return target instanceof Element && target.closest(owners) !== null;

@@ -56,7 +56,7 @@ export function useIsTyping(): () => boolean {
  * Polling interval for the current day, milliseconds. A timer set for midnight would pause during system sleep and miss
  * changes of the clock or time zone.
  */
-const DAY_LOOK_MS = 10_000;
+const DAY_POLL_MS = 10_000;
 
 /** Start of the current local day. Re-renders when the day or the time zone changes. */
 export function useToday(): number {
@@ -68,7 +68,7 @@ function today(): number {
 }
 
 function subscribeDay(onChange: () => void): () => void {
-  const timer = setInterval(onChange, DAY_LOOK_MS);
+  const timer = setInterval(onChange, DAY_POLL_MS);
   return () => clearInterval(timer);
 }
 
@@ -111,13 +111,13 @@ export function useAnnouncement(self: PersonKey): string {
 
 /** Messages that are in `now` but not in `before`. */
 function newsOf(before: Conversation, now: Conversation): readonly Line[] {
-  const stood = new Set(before.pending.map(({ id }) => id));
+  const wasPending = new Set(before.pending.map(({ id }) => id));
   const news: Line[] = now.foldedPending.rows.flatMap((row) =>
-    row.kind === 'text' && !stood.has(row.id) ? [row] : [],
+    row.kind === 'text' && !wasPending.has(row.id) ? [row] : [],
   );
   for (let place = now.places; place > before.places; place -= 1) {
     const row = finalRowAt(now, place);
-    if (row?.kind === 'text' && !stood.has(row.id)) news.unshift(row);
+    if (row?.kind === 'text' && !wasPending.has(row.id)) news.unshift(row);
   }
   return news;
 }

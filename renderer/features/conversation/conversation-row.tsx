@@ -67,7 +67,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
-  // A greeting is always older than the row of its author's admission, and yet in order.
+  // Only a message above can make this one out of order: a greeting is always older than the row of its author's admission.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;

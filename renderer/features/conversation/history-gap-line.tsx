@@ -29,7 +29,7 @@ function othersOpenUntil(state: ChatState): number {
   return Math.max(0, ...away.map(({ key }) => lastSeenAt(state, key))) + STILL_OPEN_MS;
 }
 
-/** Why earlier messages are missing. Empty while a member has Lockstep open, and yet they don't come. */
+/** Says that earlier messages are loading, or why they are missing. Empty if they are not loading although another member may be online. */
 export function useHistoryWords(): string {
   const share = useChat(loadedShare);
   const openUntil = useChat(othersOpenUntil);

@@ -499,7 +499,7 @@ function useRows(at: {
     scrollEndThreshold: follows ? END_THRESHOLD : NEVER,
   });
   made.current = virtualizer;
-  // Read here, so that the range belongs to the current band and not to the previous one.
+  // Get the items in this render, so that the virtualizer's range belongs to the current band and not to the previous one.
   return { items: virtualizer.getVirtualItems(), count, virtualizer };
 }
 

@@ -9,7 +9,10 @@ const DevicesDialog = lazy(async () => ({
 }));
 const LinkDialog = lazy(async () => ({ default: (await import('./link-dialog.tsx')).LinkDialog }));
 
-/** Also opens by itself: when a device link was opened here, and when another device has used this one's link. */
+/**
+ * Renders the open device dialog. One also opens unprompted when a device link is opened on this device, and when another device has
+ * used this device's link.
+ */
 export function DeviceDialogs() {
   const { endDeviceLink, openDialog } = useActions();
   const kind = useChat(({ dialog }) => dialog?.kind);

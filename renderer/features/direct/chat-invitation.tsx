@@ -1,4 +1,4 @@
-/** Where an unanswered invitation to a chat of two shows outside its own screen: above a conversation, and in the group list. */
+/** An unanswered invitation to a direct chat, as a banner above the conversation and as an entry in the group list. */
 import { MessageCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
@@ -12,7 +12,10 @@ import { useToday } from '../conversation/conversation-hooks.ts';
 import { Banner } from '../shell/banner.tsx';
 import './direct.css';
 
-/** Leads to the oldest invitation. Its push opens the shared group, and a phone shows no list beside that. */
+/**
+ * A banner that links to the oldest invitation. An invitation's push notification opens the group that both persons share, and a
+ * phone does not show the group list beside it.
+ */
 export function ChatInvitation() {
   const { selectGroup } = useActions();
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
@@ -40,7 +43,7 @@ export function PartnerAvatar({ chat }: { readonly chat: DirectChatView }) {
   return <Avatar name={name} colour={chat.colour} size="large" picture={picture} />;
 }
 
-/** The list shows none of the texts: they are a stranger's until the user opens them. */
+/** An invitation's entry in the group list. It previews none of the texts, which are unsolicited until the user opens them. */
 export function InvitationLine(props: {
   readonly invitation: DirectChatView;
   readonly onChoose: () => void;

@@ -1,4 +1,4 @@
-/** A chat of two that has not admitted the user yet. It looks like the open one, which replaces it in place. */
+/** The screen of a direct chat while the user awaits admission. It mimics the open chat's screen, which replaces it on admission. */
 import { Ellipsis, EllipsisVertical } from 'lucide-react';
 import { use, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -24,7 +24,7 @@ export function WriteTo(props: {
       ({ group, person }) => group === app.selected && person === who,
     ),
   );
-  // Only the request knows whether this computer serves the page of a browser member.
+  // The renderer cannot tell whether this computer serves a browser member's page. Assume so; the `writeTo` request checks it.
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
   if (status.direct !== undefined || obstacle === 'gone') return null;
   // This browser cannot start a direct chat. A chat that the other person has started is in the group list.

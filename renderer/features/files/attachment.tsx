@@ -53,7 +53,7 @@ function Picture(props: AttachmentStateProps) {
   const isUnsized = file.width === 0 || file.height === 0;
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
-  // The browser may drop the decoded pixels at any time, so the stand-in stays wherever it cannot show through.
+  // The browser may discard the decoded pixels at any time, so the placeholder stays behind an opaque picture, which hides it.
   const isBacked = isOpaqueWebp(file.thumbnail);
   const { drawn, onError, onLoad } = useDrawn(url, isBacked);
   const reducedUrl = useReducedUrl(props.reduced);

@@ -32,13 +32,13 @@ export function useFileState(message: MessageId, file: Attachment): FileState | 
   useEffect(() => needFile(message), [message, needFile, phase]);
   const isMissing =
     state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
-  const comesAlone =
+  const isAutoFetched =
     (file.media === 'picture' || isVoice(file)) && file.size <= SMALL_FILE_BYTES_MAX;
   useEffect(() => {
-    if (!isMissing || !comesAlone || hasAsked.current) return;
+    if (!isMissing || !isAutoFetched || hasAsked.current) return;
     hasAsked.current = true;
     void fetchFile({ message, isOn: true });
-  }, [comesAlone, fetchFile, isMissing, message]);
+  }, [isAutoFetched, fetchFile, isMissing, message]);
   // A file that waits for an unmetered connection gets the same button as one that the user has not asked for.
   return state?.mail?.kind === 'metered' ? { ...state, isWanted: false } : state;
 }
@@ -53,14 +53,14 @@ function isWaitingForSource({ isWanted, sources }: FileState): boolean {
   return isWanted && sources === 0;
 }
 
-/** Says what will bring a wanted file that has no source now. */
+/** The text that explains how a requested file can still arrive while it has no source. */
 function useWaitNote({ mail }: FileState): string {
   const isCutOff = useChat(isPageCutOff);
   const { gone, later, needsConnection, unreachable } = t.delivery.download;
   if (mail?.kind === 'not-uploaded') return later;
   if (mail?.kind === 'gone') return `${gone} ${later}`;
   if (mail?.kind === 'unreachable') return unreachable;
-  // No server will bring the file, and routers may forbid a page's connection to members who are online.
+  // The file can come only from a peer, and NAT may keep a browser from connecting even to members who are online.
   const byPeer = isCutOff ? needsConnection : later;
   return mail?.kind === 'too-large' ? `${t.delivery.tooLarge.note} ${byPeer}` : byPeer;
 }

@@ -2,8 +2,8 @@
 import { type SyntheticEvent, useState } from 'react';
 
 /**
- * `load` fires before the pixels are decoded, and the element is blank until they are. `isBacked` says that the stand-in
- * stays below the picture anyway, which spares decoding it at full size.
+ * `load` fires before the pixels are decoded, and the element is blank until they are, so this waits for `decode()`. With `isBacked`
+ * the stand-in stays behind the picture anyway, and that full-size decoding is skipped.
  */
 export function useDrawn(url: string | undefined, isBacked = false) {
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');

@@ -72,7 +72,10 @@ function wholeLines(text: string, { from, to }: Range): Range {
   return { from: text.slice(0, from).lastIndexOf('\n') + 1, to: end === -1 ? text.length : end };
 }
 
-/** Emphasis counts only at word boundaries, so the range grows to whole words, and then to the next blanks. */
+/**
+ * The span to style. Emphasis delimiters work only at word boundaries, so if necessary the range is extended to whole words, and
+ * failing that to the surrounding whitespace.
+ */
 function spanFor(text: string, range: Range, delimiter: string): Span {
   const exact = spanAt(text, range);
   if (delimiter === '||' || delimiter === '`' || exact.delimiters.includes(delimiter)) return exact;

@@ -107,7 +107,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
       ? isArchived !== true
       : nameMatches(name, query) || nameMatches(description, query),
   );
-  // An accepted invitation has a card a moment before it ends.
+  // An accepted invitation stays in `invitations` for a moment after its group has appeared; don't list both.
   const invitations = (direct?.invitations ?? []).filter(
     ({ chat }) => query === '' && !groups.some(({ group }) => group === chat),
   );

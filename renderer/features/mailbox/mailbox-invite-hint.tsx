@@ -11,7 +11,7 @@ import {
 } from './use-mailbox.ts';
 import './mailbox.css';
 
-/** `failure`: why the attempt that came with the answer “Somewhere else” failed; otherwise empty. */
+/** `failure`: the error from switching the mailbox on when the user chose “Somewhere else” in that dialog; empty if there was none. */
 export function MailboxInviteHint({ failure }: { readonly failure: string }) {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const status = useChat((state) => state.status);

@@ -96,7 +96,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-line-start={(props.isOpen && props.column === 0) || undefined}
       data-open={props.isOpen}
       data-chosen={isText(props) ? isChosen : undefined}
-      style={columns > 1 ? placeIn(props) : undefined}
+      style={columns > 1 ? tileStyleOf(props) : undefined}
       // Roving tabindex: Tab reaches the newest message and arrow keys the others. A message must be focusable because
       // it contains its actions.
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
@@ -111,7 +111,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         boxIn(event.currentTarget)?.focus({ preventScroll: true });
       }}
       onContextMenu={(event) => {
-        if (!isText(props) || (!isTouch && isForSystem(event))) return;
+        if (!isText(props) || (!isTouch && wantsNativeMenu(event))) return;
         event.preventDefault();
         if (!isSelecting) open({ kind: 'menu', message: props, anchor: clickAnchorOf(event) });
       }}
@@ -145,7 +145,7 @@ function MessageParts(
   const { author, captioned, first, isActive, isSelecting, name, self, time, words } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
-  // Phones show numbers with the protocol's rows, and in a message's details.
+  // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
   const showsNumber = useChat(({ app }) => !isTouch || app.settings.protocol);
   const place = showsNumber || props.seq === null ? words.place : '';
   const number = (
@@ -223,7 +223,7 @@ function describeArrival({ arrivedAt, sentAt, today }: MessageLineProps): string
 }
 
 /** CSS variables for album.css. */
-function placeIn({ column, columns }: AlbumTile): CSSProperties {
+function tileStyleOf({ column, columns }: AlbumTile): CSSProperties {
   return { '--column': column, '--columns': columns } as CSSProperties;
 }
 
@@ -330,7 +330,10 @@ function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): 
   return isNewestOwn && columns === 1 && delivery !== null;
 }
 
-/** The words stand at the tick where an album has no room for a line, and while an older message's file is uploaded. */
+/**
+ * Whether the delivery text is shown at the tick instead of in a line of its own: for the user's newest message if it is in an album,
+ * which has no room for the line, and for an older message whose file is uploading or was refused.
+ */
 function hasDeliveryNote(row: MessageLineProps): boolean {
   const { delivery, isNewestOwn } = row;
   if (delivery === null || hasDeliveryLine(row)) return false;
@@ -338,7 +341,7 @@ function hasDeliveryNote(row: MessageLineProps): boolean {
 }
 
 /** Links and selected text get the native context menu, for copying. */
-function isForSystem({ target }: MouseEvent): boolean {
+function wantsNativeMenu({ target }: MouseEvent): boolean {
   const isLink = target instanceof Element && target.closest('a') !== null;
   return isLink || document.getSelection()?.isCollapsed === false;
 }
@@ -390,7 +393,10 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   }
 }
 
-/** The number or what stands in its place, its short and its full explanation, and the delivery. Each may be empty. */
+/**
+ * The texts for a message's state: `place` is its sequence number or a substitute, `short` and `long` explain that, and `delivery` is
+ * the delivery state. Each may be empty.
+ */
 function describeState({
   delivery,
   seq,

@@ -38,7 +38,7 @@ export function useListing(ask: (limit: number) => Promise<MessageListing>, max:
   const canShowMore = answer?.listing.hasMore === true && limit < max;
   return {
     listing: answer?.listing ?? null,
-    /** The listing answers the present `ask`. */
+    /** False while `listing` is still the result of an earlier `ask`. */
     isCurrent: answer?.ask === ask,
     showMore: canShowMore ? () => setWanted({ ask, limit: Math.min(max, limit + PAGE) }) : null,
   };

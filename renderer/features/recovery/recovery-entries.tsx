@@ -1,4 +1,4 @@
-/** The ways into the recovery dialogs, which are loaded when one is first shown, and the notes about the file. */
+/** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
 import { LifeBuoy, TriangleAlert } from 'lucide-react';
 import { lazy } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -14,7 +14,7 @@ const RestoreDialog = lazy(async () => ({
   default: (await import('./restore-dialog.tsx')).RestoreDialog,
 }));
 
-/** A new user has other things to learn first, and little to lose; milliseconds. */
+/** How long after joining a group the recovery file is offered, milliseconds. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * 86_400_000;
 
 export function RecoveryDialog(props: {

@@ -20,7 +20,6 @@ const NEAR = 10;
 
 /** The hits so far. */
 interface Result extends SearchResult {
-  /** The query. */
   readonly query: string;
   readonly hasOlder: boolean;
   /** The row numbering to which the hits' positions refer. */

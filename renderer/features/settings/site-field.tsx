@@ -1,4 +1,4 @@
-/** The setting for the site to which invitations lead. A half-typed address is another one, so it needs “Save”. */
+/** The setting for the site that invite links point to. It applies only on “Save”, since a half-typed URL may be valid too. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseSite } from '../../../shared/invites/site.ts';

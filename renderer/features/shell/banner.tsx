@@ -7,7 +7,7 @@ import { create } from 'zustand';
 
 /** Most urgent first. Questions precede the lasting states, which would hide them for days. */
 const PRIORITY = [
-  // Another person, or the user, waits for it.
+  // Another person, or the user, is waiting for a response.
   'join-request',
   'error',
   'install-steps',

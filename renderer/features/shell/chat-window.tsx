@@ -62,7 +62,7 @@ export function ChatWindow(props: {
   const hostNote = use(HostHint);
   const now = useMemo(
     () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
-    // oxlint-disable-next-line react/exhaustive-deps -- Its words are those of a language.
+    // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
     [language, partnerSeen, status],
   );
   const situation = useDelayedValue(now, healthDisplayDelay);
@@ -113,7 +113,7 @@ export function ChatWindow(props: {
   );
 }
 
-/** Without a connection, messages wait for that connection, as the notice says, and not for a member. */
+/** While this device is offline, a hint about absent members would mislead, so it gives way to `ConnectionNotice`. */
 function useComposerHint(situation: GroupHealth | null): string {
   const isHostGone = useIsHostGone();
   const hasNoConnection = useChat(isOffline) || isHostGone;

@@ -14,7 +14,7 @@ const SHOWN_AFTER_MS = 3_000;
 /** Whether this is a page from a member's computer, with no connection to it. */
 export function useIsHostGone(): boolean {
   const isCutOff = useChat((chat) => chat.status !== null && isPageCutOff(chat));
-  // A member's page server has the page at its root. The site has it in a folder, and needs no such computer.
+  // A member's computer serves the page at `/`. The site serves it from a subfolder, and there it depends on no member's computer.
   return isCutOff && location.pathname === '/';
 }
 

@@ -20,7 +20,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
     forkedBy === undefined ? null : knownAuthorName(status, forkedBy),
   );
   /** Other members are online on this branch, so following the fork would leave them behind. */
-  const isPart = useChat(
+  const hasOthersOnBranch = useChat(
     ({ status }) =>
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
@@ -51,7 +51,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
         <Banner kind="forked">
           <div className="notice" role="alert">
             <TriangleAlert size={16} aria-hidden />
-            <p>{isPart ? t.fork.beside(by) : t.fork.without(by)}</p>
+            <p>{hasOthersOnBranch ? t.fork.beside(by) : t.fork.without(by)}</p>
             <button
               type="button"
               className="button"

@@ -1,4 +1,4 @@
-/** Offers always-on mode to the founder of a group whose phones ring only through a computer, until the offer is answered. */
+/** Offers always-on mode to the founder of a group in which phones need a computer to send their pushes. Shown until it is answered. */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';

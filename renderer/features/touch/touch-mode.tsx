@@ -55,7 +55,7 @@ function followVisualViewport(): () => void {
     root.style.setProperty('--hidden-above', `${viewport.offsetTop}px`);
     root.style.setProperty('--hidden-below', `${below}px`);
     root.toggleAttribute('data-low', viewport.height < LOW_HEIGHT);
-    // The browser has revealed the field before its sheet or form shrank.
+    // The browser scrolled the focused field into view before its sheet or form shrank, so do that again.
     const field = document.activeElement;
     if (event?.type === 'resize' && isFormField(field)) field?.scrollIntoView({ block: 'nearest' });
   };

@@ -30,7 +30,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   /** Pending and detached messages, in the order `order`. */
   readonly pending: readonly PendingMessage[];
   readonly order: PendingOrder;
-  /** The first detached message that is shown; null if there is none, or no message is missing. */
+  /** The first detached message, above which the history gap is shown; null if none is detached, or no earlier message is missing. */
   readonly belowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly foldedPending: FoldedPending;
@@ -133,7 +133,7 @@ export function withPendingMessages(
   if (fresh.length === 0) return conversation;
   const byId = new Map(conversation.pending.map((message) => [message.id, message]));
   for (const message of fresh) {
-    // A late accepted event must not erase the position that the order event assigned.
+    // A late `message-accepted` event has no `n`, and must not erase the position that the leader has already assigned.
     if (message.n !== null || (byId.get(message.id)?.n ?? null) === null)
       byId.set(message.id, message);
   }

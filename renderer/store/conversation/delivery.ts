@@ -9,13 +9,13 @@ import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import type { MessageRow } from './rows.ts';
 
-/** Counts persons: a copy on the user's other device is no delivery. */
+/** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
   /** No other person and no server has it. `percent` is the progress of its file's upload. */
   | { readonly kind: 'sending'; readonly percent?: number }
   /** It waits in the mailbox, and so does its file. */
   | { readonly kind: 'sent' }
-  /** A device of another person has it, and one has its file. */
+  /** A device of another person has the message, and such a device has its file. */
   | { readonly kind: 'delivered' }
   | { readonly kind: 'read'; readonly by: number; readonly of: number }
   /** No file server has taken its file. The upload is retried. */
@@ -49,7 +49,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   const { lacking, leftFor, stored } = holdersOf(facts, row);
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
-  if (isPassedOn(facts, status, row)) return DELIVERED;
+  if (wasBroadcast(facts, status, row)) return DELIVERED;
   // The first texts travel with the invitation, so the person who has accepted it has them.
   if (selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true)
     return partnerOf(status) === null ? SENT : DELIVERED;
@@ -61,16 +61,19 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   return deliveryByMail(facts, status, row, isLacked);
 }
 
-/** A leader sends what it has ordered to all connected peers at once. Without a quorum, they don't acknowledge it. */
-function isPassedOn({ unsent }: Facts, status: PeerStatus, { id, state }: MessageRow): boolean {
+/**
+ * Infers delivery without an acknowledgement: a leader sends the messages that it has ordered to all connected peers at once, but
+ * without a quorum they don't acknowledge them.
+ */
+function wasBroadcast({ unsent }: Facts, status: PeerStatus, { id, state }: MessageRow): boolean {
   if (state === 'pending' || unsent.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
-  // It has left `unsent`, so a peer was connected, which can only have been another person's.
+  // The message is not in `unsent`, so some peer was connected. If the user has only this device, that peer was another person's.
   const devices = status.members.filter((one) => isCurrentMember(one) && isSelf(status, one.key));
   return state === 'provisional' && !usesMailbox(status) && devices.length === 1;
 }
 
-/** For a message that no receipt covers, and that two relays are not known to serve. */
+/** The delivery state of a message that no other person has acknowledged, and that is not known to be stored on two relays. */
 function deliveryByMail(
   { deliveries }: Facts,
   status: PeerStatus,
@@ -78,15 +81,16 @@ function deliveryByMail(
   isLacked: boolean,
 ): Delivery | null {
   const [oldest] = deliveries;
-  // The peer reports recent messages only. An author's messages arrive in order, and their ids sort by time.
+  // `deliveries` covers only recent messages. An author's messages arrive in order and their ids sort by time, so an older message is
+  // delivered if the oldest listed one is.
   if (oldest !== undefined && id < oldest.message)
     return oldest.deliveredTo.some((key) => !isSelf(status, key)) ? DELIVERED : null;
   const isPosted = status.mailbox?.unposted === 0;
   if (deliveries.some(({ message }) => message === id)) {
-    // With a single relay, a posted message never counts as left.
+    // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canLeaveMail(status) ? SENT : SENDING;
   }
-  // Only the device that has written a message follows its mail.
+  // Only the device that wrote a message tracks its delivery by mail.
   if ('device' in content && content.device !== undefined && content.device !== status.key)
     return null;
   return isLacked || !isPosted ? SENDING : null;

@@ -2,8 +2,8 @@
 import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
 
 /**
- * True if a detached record lacks its predecessor. A welcome leaves out reduced pictures first (main/peer/mailbox/welcome.ts), so
- * each picture accounts for the next break in its device's chain.
+ * True if a detached record lacks its predecessor. Reduced pictures are the first records that a welcome omits
+ * (main/peer/mailbox/welcome.ts), so one break after each picture in a device's chain is expected, and ignored.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const held = new Set(pending.map(({ id }) => id));

@@ -21,8 +21,8 @@ export interface Holders {
 }
 
 /**
- * The author and this peer always have the message. For each other member, this peer knows the sequence number that
- * they had stored at last contact, and the user's messages that they have ordered or acknowledged by mail. Members
+ * The author and this peer always have the message. Another member has it if the seq that it had stored at last contact covers the
+ * message, or, for the user's own messages, if it has ordered the message as a provisional leader or acknowledged it by mail. Members
  * never contacted are omitted.
  */
 export function holdersOf(
@@ -37,18 +37,19 @@ export function holdersOf(
       ({ departed, key, retired }) => key !== status.key && departed !== true && retired !== true,
     )
     .map(({ key }) => key);
-  const heard = (key: PeerKey): number =>
+  const storedSeqOf = (key: PeerKey): number =>
     Math.max(commits.get(key) ?? 0, presence.lastSeen[key]?.storedTo ?? 0);
-  const isKnown = (key: PeerKey): boolean =>
-    (seq !== null && heard(key) >= seq) ||
+  const isKnownHolder = (key: PeerKey): boolean =>
+    (seq !== null && storedSeqOf(key) >= seq) ||
     presence.lastSeen[key]?.holds?.includes(id) === true ||
     mail?.deliveredTo.includes(key) === true;
   // A row does not say which of its author's devices has written it.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
-  const writer = isSelf(status, author) || ofAuthor.some(isKnown) ? undefined : ofAuthor[0];
-  const has = (key: PeerKey): boolean => key === writer || isKnown(key);
+  const writer = isSelf(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
+  const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
   const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
-  const lacks = (key: PeerKey): boolean => !has(key) && !leftFor.includes(key) && heard(key) > 0;
+  const lacks = (key: PeerKey): boolean =>
+    !has(key) && !leftFor.includes(key) && storedSeqOf(key) > 0;
   return {
     stored: [...others.filter(has), status.key],
     leftFor,

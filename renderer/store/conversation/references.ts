@@ -62,7 +62,7 @@ export function placeOf(conversation: Conversation, id: MessageId): Place | null
   return loadedRow(conversation, id)?.place ?? null;
 }
 
-/** The previous picture or video among the loaded rows, or with 1 the next; null if there is none nearby. */
+/** The nearest picture or video among the loaded rows, above the message (`step` -1) or below it (1); null if there is none nearby. */
 export function adjacentPicture(
   { conversation }: Pick<ChatState, 'conversation'>,
   id: MessageId,

@@ -15,7 +15,7 @@ import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.
 import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 
 /**
- * A message's way to its number. delivery.ts says who has it.
+ * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
  * - `unsent`: no other member has it.
  * - `pending`: it is in flight.
  * - `provisional`: the online members have it, or it travels by mail.
@@ -126,7 +126,7 @@ export function newestMessagePlace(conversation: Conversation): Place {
   return place;
 }
 
-/** Bounds the search for the user's newest message, rows. */
+/** Maximum number of rows to scan backwards for the user's newest message. */
 const OWN_SEARCH_MAX = 500;
 const newestOwn = new WeakMap<Conversation, MessageId | null>();
 

@@ -348,7 +348,7 @@ export class DraftAttachments {
     return outcome.ok ? '' : left.text;
   }
 
-  /** Null if the file was removed meanwhile. A string says why it was held back. */
+  /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
   async #sendOne(
     { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
     words: Caption,

@@ -2,7 +2,10 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 
-/** By default only still pictures small enough for a row are served; `large` and `moving` allow others, `avatar` fewer. */
+/**
+ * Without a flag, the only pictures served are still ones small enough for a row. `large` and `moving` relax that; `avatar` is
+ * stricter.
+ */
 type UrlFlag = 'large' | 'moving' | 'avatar';
 
 /** The URL of a message's file. */

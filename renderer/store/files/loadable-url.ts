@@ -2,14 +2,14 @@
 import { useEffect, useState } from 'react';
 import { findBridge } from '../../bridge.ts';
 
-/** Null if the element can load this address as it is. */
+/** The bridge's function that reads this address as a blob; null if an element can load the address directly. */
 function readerFor(address: string): ((address: string) => Promise<unknown>) | null {
   return /^(?:blob|data):/.test(address) ? null : (findBridge()?.readAttachment ?? null);
 }
 
 /**
- * Calls `load` with a URL that an element can load, at once where that is `address` itself. Returns the function that
- * cancels the call and frees the URL.
+ * Calls `load` with a URL that an element can load: synchronously if that is `address` itself, otherwise once the blob is read.
+ * Returns a function that cancels the call and revokes the blob's URL.
  */
 export function withLoadableUrl(address: string, load: (url: string) => void): () => void {
   const read = readerFor(address);

@@ -15,7 +15,10 @@ const TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
 const REDUCED_TRIES = [REDUCED_PIXELS_MAX, 800, 640, 512, 400].flatMap((pixels) =>
   [0.6, 0.3, 0.1].map((quality) => ({ pixels, quality })),
 );
-/** In a larger batch, reduced pictures are so small that two fit into one envelope with their thumbnails. */
+/**
+ * The largest batch whose reduced pictures get the full size limit. In a larger one each gets `ALBUM_BYTES_MAX`, so that two fit into
+ * one envelope with their thumbnails.
+ */
 const FULL_SIZED_MAX = 3;
 const ALBUM_BYTES_MAX = 10 * 1024;
 export const NO_THUMBNAIL = new Uint8Array(0);

@@ -1,4 +1,7 @@
-/** The bridge that the preload gives the app's window. The worker answers all requests that need no document. */
+/**
+ * The browser's implementation of the bridge that the preload script provides in the app. Requests that need the DOM are handled in
+ * the page; all others go to the worker.
+ */
 import { base64UrlOf, bytesOfHex } from '../../../main/peer/bytes.ts';
 import { noteJoined } from '../../../renderer/store/site-storage.ts';
 import { t } from '../../../shared/i18n/texts.ts';

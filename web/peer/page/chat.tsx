@@ -1,4 +1,4 @@
-/** The renderer on the worker's bridge, with what only a browser has to say or ask. */
+/** Mounts the renderer on the bridge to the worker, and adds the banners and prompts that only a browser needs. */
 import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
@@ -65,7 +65,7 @@ export function openChat(
   };
   const bridge = createBridge(port, onJoined);
   const link = invitationInAddress();
-  // Asked before the store asks, so that the address is clean before the back gesture adds to the history.
+  // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
     void bridge.getApp({}).then(({ selected }) => {
       noteOutcome(link, selected !== null);

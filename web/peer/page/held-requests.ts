@@ -1,6 +1,7 @@
 /**
- * The requests of a renderer that runs on the last screen wait until the worker has opened its group. Meanwhile the texts in
- * them are also in `localStorage`. If the page ends first, they are back in the draft at the next start.
+ * While the renderer shows the cached screen (last-screen.ts), its requests are queued until the worker has opened the group. The
+ * texts of queued drafts and messages are also kept in `localStorage`: if the page closes first, the next start puts them back into
+ * the draft.
  */
 import { ifStored } from '../../../renderer/store/site-storage.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -12,7 +13,7 @@ export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
 
 const STORAGE_KEY = `lockstep held texts ${new URL('.', location.href).href}`;
 
-/** In the order of replay: the drafts, and then the messages, which go above them. */
+/** The requests that restore the held texts, in replay order: first the drafts, then the unsent messages, which are put above the draft. */
 function heldTexts(): readonly Question[] {
   return ifStored(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as Question[]) ?? [];
 }
@@ -32,7 +33,7 @@ function holdText(question: Question): void {
   ifStored(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(held)));
 }
 
-/** The last screen would show a draft without them. */
+/** Whether texts await restoring. The cached screen must not be shown then, since its draft lacks them. */
 export function hasHeldTexts(): boolean {
   return heldTexts().length > 0;
 }
@@ -42,7 +43,7 @@ export async function restoreHeldTexts(worker: WorkerPort): Promise<void> {
   forgetTexts();
 }
 
-/** Also drops the events of the group's opening, which would blank the screen. */
+/** Wraps the worker so that requests wait until `group` is open. Events from before that are dropped: they would blank the screen. */
 export function holdUntilOpen(worker: WorkerPort, group: GroupRef): WorkerPort {
   let isOpen = false;
   const opened = worker.ask({ kind: 'open', group }).then(() => {

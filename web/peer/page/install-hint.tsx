@@ -57,7 +57,10 @@ function useCanInstall(): boolean {
   return isIphoneTab || (isPhoneTab && keeps && !isWebView);
 }
 
-/** Which note is due, if any. An iPhone's tab is asked at each visit and at once, until the user has another device on a phone. */
+/**
+ * Which install hint to show, if any. In a Safari tab on an iPhone it appears at once on every visit, until the user has linked
+ * another phone device, such as the Home Screen app.
+ */
 export function useInstallOffer(): 'unasked' | 'explained' | null {
   const { seenIn, step } = useInstall();
   const selected = useChat(({ app }) => app.selected);
@@ -81,7 +84,7 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
   const { accept, byHand, offer } = pageTexts().install;
   const selected = useChat(({ app }) => app.selected);
   const box = useRef<HTMLDivElement>(null);
-  // Another screen may cover it. Once it has been seen, the next visit does without it.
+  // Another screen may cover the hint, so it counts as seen only once it is visible. Later visits then omit it.
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;

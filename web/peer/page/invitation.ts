@@ -36,8 +36,8 @@ export function noteOutcome(link: string, isJoined: boolean): void {
 }
 
 /**
- * A link between devices opens a dialog, which has its own entry in the history. Closing it must not lead back to an entry
- * that still has the link.
+ * Removes a device link from the URL. Such a link opens a dialog, which pushes a history entry; closing the dialog must not go back
+ * to an entry that still has the link.
  */
 export function forgetLinkOfDevice(): void {
   if (linksDevice(location.hash)) forgetInvitation();

@@ -40,7 +40,7 @@ export type Launch =
       readonly kind: 'chat';
       readonly arrival: Arrival;
       readonly worker: WorkerClient;
-      /** Resolves once the worker takes questions; null if there is nothing to show ahead of it. */
+      /** The cached screen, or null if none can be shown. Resolves once the tab lock is decided and the worker can be called. */
       readonly lastScreen: Promise<LastScreen | null>;
     };
 
@@ -97,12 +97,12 @@ function launchPage(): Launch {
   const decision = DECISIONS.find((one) => one === history.state) ?? null;
   if (decision !== null) history.replaceState(null, '');
   const isOwn = isLinkOfOwnGroup(invite);
-  const isOpen = invite !== null && !isOwn && decision === null;
-  // A name that was typed on the site must survive the reload.
-  const accepted = isOpen && isWebView ? null : acceptedAs(invite);
-  const offersIcon = isOpen && isIphoneTab && accepted === null && !linksDevice(invite);
+  const isNewInvite = invite !== null && !isOwn && decision === null;
+  // `acceptedAs` consumes the name typed on the site. Skip it in a web view, where the name must survive the reload that follows.
+  const accepted = isNewInvite && isWebView ? null : acceptedAs(invite);
+  const offersIcon = isNewInvite && isIphoneTab && accepted === null && !linksDevice(invite);
   insertManifest({ keepsAddress: offersIcon });
-  if (offersIcon || (isOpen && isWebView))
+  if (offersIcon || (isNewInvite && isWebView))
     return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };
   const tapped = tapTargetIn(location.hash)?.group ?? null;
   const arrival = { invite, acceptedAs: accepted, parcel, tapped, resumes: decision === 'resumes' };

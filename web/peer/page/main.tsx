@@ -1,4 +1,7 @@
-/** Entry point of the page: shows what launch.ts has begun. It mounts the renderer on the last screen, or else once the worker runs. */
+/**
+ * Entry point of the page: renders the outcome of launch.ts. The renderer is mounted at once if there is a cached screen, and
+ * otherwise when the worker has started.
+ */
 import { createRoot } from 'react-dom/client';
 import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
@@ -24,7 +27,7 @@ function reloadWith(decision: Decision | null): void {
   location.reload();
 }
 
-/** A reload is the only way on. */
+/** Shows why the chat cannot run in this tab. Every remedy reloads the page. */
 function showObstacle(obstacle: TabObstacle): void {
   const proceed = (): void => {
     if (obstacle.kind === 'bad-parcel') forgetInvitation();
@@ -57,7 +60,7 @@ function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat
   });
 }
 
-// In an unsupported browser, old-browser.ts speaks.
+// In an unsupported browser, old-browser.ts shows its message instead.
 if (launch.kind !== 'unsupported') {
   watchInstallPrompt();
   speakOfDevices();

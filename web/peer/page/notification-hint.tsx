@@ -49,7 +49,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || state === 'impossible' || state === dismissed) return null;
-  // What to expect of them is said once, from the tap until the user's next message.
+  // The confirmation that notifications are on is shown once: from the tap that accepts them until the user's next message.
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;

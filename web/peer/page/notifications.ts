@@ -25,9 +25,9 @@ export type NotificationState =
 
 /** In `localStorage` once the user has accepted the offer. */
 interface Stored {
-  /** Null until it is made, and after a removal. */
+  /** The VAPID key pair. Null until it is generated, and when a new removal requires rotating it. */
   readonly vapid: { readonly privateKey: string; readonly publicKey: string } | null;
-  /** The removals that happened before the key was made. */
+  /** The removals (see `NotificationNews`) that predate the key. Any other removal rotates it. */
   readonly removals: readonly string[];
 }
 
@@ -56,7 +56,10 @@ async function createVapidKey(): Promise<NonNullable<Stored['vapid']>> {
   return { privateKey: d, publicKey: base64UrlOf(point) };
 }
 
-/** Keeps the browser's subscription if it has the stored key. Ending another one makes its key worthless. */
+/**
+ * Reuses the browser's push subscription if it was made with the stored VAPID key. Otherwise it unsubscribes, which makes the old key
+ * useless to members who hold it, and subscribes anew.
+ */
 async function subscribe(before: Stored): Promise<PushTarget> {
   const vapid = before.vapid ?? (await createVapidKey());
   store({ ...before, vapid });
@@ -82,7 +85,7 @@ export class PageNotifications {
     this.#worker = worker;
   }
 
-  /** Looks now and at each return, since the browser may have changed the permission or the subscription. */
+  /** Checks the permission and the subscription now, and whenever the page becomes visible or goes online: the browser may change both. */
   watch(): void {
     if (!CAN_NOTIFY) {
       if (isIphoneTab) useNotificationState.setState('needs-home-screen', true);

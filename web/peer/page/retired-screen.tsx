@@ -1,4 +1,7 @@
-/** All that a tab shows whose groups an earlier release has moved to the Home Screen. Their keys must not run in two places. */
+/**
+ * The only screen of a retired tab, whose groups an earlier release moved to the Home Screen app (worker/hand-over.ts). The same
+ * identity keys must not run in two places.
+ */
 import { useState } from 'react';
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';

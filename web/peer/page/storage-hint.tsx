@@ -1,4 +1,7 @@
-/** On the start screen, so that it is read before an invitation is used: where the group would be kept better. */
+/**
+ * Warns that this browser's storage is limited, and says where the group would be safer. It is on the start screen, so that the user
+ * reads it before using an invite.
+ */
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
@@ -6,7 +9,7 @@ import { CopyLinkButton } from './copy-link-button.tsx';
 export function StorageHint({ retention }: { readonly retention: Retention }) {
   const { homeScreenFirst, keepsLittle, link } = pageTexts();
   const isLittle = retention === 'membership';
-  // On plain http every browser keeps little.
+  // On plain http every browser keeps only the membership, so suggesting another one would not help.
   if (isLittle && !isSecureContext)
     return <aside className="page-note page-footnote page-plain">{keepsLittle}</aside>;
   return (

@@ -13,7 +13,7 @@ export class PageUpdates {
     if (registration === null) return;
     this.#registration = registration;
     const checkWaiting = (): void => {
-      // The first build waits for no other.
+      // Without an active service worker, the waiting one is the first installation and not an update.
       if (registration.waiting !== null && registration.active !== null) onReady();
       registration.installing?.addEventListener('statechange', checkWaiting, { once: true });
     };
@@ -23,7 +23,7 @@ export class PageUpdates {
     const complete = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
     complete();
-    // An installed page may run for weeks without a navigation, at which the browser would look.
+    // The browser checks for updates on navigation, and an installed page may run for weeks without one.
     addEventListener('visibilitychange', () => {
       if (document.hidden) return;
       registration.update().catch(() => undefined);

@@ -1,4 +1,4 @@
-/** Runs the worker's peer connections, since only a page has `RTCPeerConnection`. It only offers. */
+/** Runs the worker's WebRTC connections, since only a page has `RTCPeerConnection`. This side is always the SDP offerer. */
 import {
   DATA_CHANNEL,
   FLUSH_MS,

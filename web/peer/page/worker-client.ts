@@ -70,7 +70,7 @@ export class WorkerClient {
     this.#worker.terminate();
   }
 
-  /** The first obstacle is the last message. */
+  /** `stopped` and `retired` terminate the worker; any later message is dropped. */
   #receive(message: ForRenderer): void {
     if (this.#hasEnded) return;
     this.#hasEnded = message.kind === 'stopped' || message.kind === 'retired';

@@ -102,8 +102,8 @@ export class BrowserHost {
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
     this.#push = new PushSubscriptions(store, post, facts.forwarder !== null);
     speakOfDevices();
-    const speak = (): void => setAppLanguage(store.settings().language, facts.language);
-    speak();
+    const applyLanguage = (): void => setAppLanguage(store.settings().language, facts.language);
+    applyLanguage();
     const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
     this.#histories = new LongHistories({
       manager: () => this.#manager,
@@ -156,7 +156,7 @@ export class BrowserHost {
     });
     this.#session = windowSession;
     const applySettings = (): void => {
-      speak();
+      applyLanguage();
       manager.applySettings();
       void room.evictToLimit();
     };
@@ -230,7 +230,10 @@ export class BrowserHost {
     return null;
   }
 
-  /** The last screen is saved sooner than the selection, so it may show another group than the one that has opened first. */
+  /**
+   * Selects and opens the group of the cached screen. The cache is written sooner than the selection, so it may be another group than
+   * the one that was opened first.
+   */
   async #openShown(ref: GroupRef): Promise<null> {
     await this.#shown;
     const opener = this.#manager.get(ref)?.opener;
@@ -343,7 +346,7 @@ export class BrowserHost {
 
   /** In order: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
   async #showFirst({ acceptedAs, invite, tapped }: PageFacts, retention: Retention): Promise<void> {
-    // A browser that keeps little says so on the form, before the invite is used.
+    // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
       return this.#session.startScreen.enterAs(invite, acceptedAs);
     if (invite !== null) return this.#session.startScreen.showInvite(invite);

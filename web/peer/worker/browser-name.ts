@@ -2,7 +2,7 @@
 import type { DeviceKind } from '../../../shared/ipc/devices.ts';
 
 const PHONE = /iPhone|iPad|Android/;
-/** In this order: each also names those after it in its user agent. */
+/** User agent tokens. The order matters: Edge's user agent also contains `Chrome` and `Safari`, and Chrome's contains `Safari`. */
 const BROWSERS = { Edg: 'Edge', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
 
 export function describeBrowser(userAgent: string): {

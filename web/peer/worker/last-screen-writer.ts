@@ -1,6 +1,7 @@
 /**
- * Keeps the file of last-screen.ts. Any change empties the file before the page hears of that change, and the file is written
- * again a moment later. So it never has a text that the user has seen deleted, edited or hidden, whenever the browser is killed.
+ * Maintains the cache file of last-screen.ts. Any change empties the file before the page is told of that change, and the file is
+ * rewritten a moment later. So, whenever the browser is killed, the file never holds a text that the user has seen deleted, edited or
+ * hidden.
  */
 import { Alarm } from '../../../main/peer/clock.ts';
 import { FIRST_NUMBERING } from '../../../main/peer/groups/conversation.ts';
@@ -76,12 +77,15 @@ export class LastScreenWriter {
   }
 }
 
-/** The snapshot as it will be true at the next opening. Null unless the group is open. */
+/**
+ * The snapshot to cache: the newest rows, with the status of a peer that has not connected yet. Null if the group is not open, or its
+ * pending messages cannot be cached.
+ */
 function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
   if (snapshot === null) return null;
   const { conversation, pending, presence, status } = snapshot;
   const isOpen = status !== null && conversation.numbering >= FIRST_NUMBERING;
-  // Beside its deletion, a pending message still has its text.
+  // A pending message keeps its text even if a pending deletion targets it, and deleted text must not be cached.
   const hasDeletion = pending.some(({ payload }) => payload.kind === 'deletion');
   if (!isOpen || hasDeletion || pending.length > PENDING_MAX) return null;
   return {

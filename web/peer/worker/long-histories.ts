@@ -16,7 +16,7 @@ export interface LongHistoriesOptions {
 
 export class LongHistories {
   readonly #options: LongHistoriesOptions;
-  /** What lets each group that waits for an answer go on. */
+  /** For each group that awaits the user's decision, the function that resumes its catch-up. */
   readonly #asked = new Map<GroupRef, () => void>();
 
   constructor(options: LongHistoriesOptions) {

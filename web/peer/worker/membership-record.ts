@@ -40,7 +40,7 @@ interface OwnMessage {
 
 /** Follows a log store's writes. */
 export class MembershipRecord {
-  /** The membership differs from the last one taken. */
+  /** The membership has changed since the last call of `take`. */
   hasChanged = false;
   #metadata: FolderMetadata | null = null;
   #self: PeerKey | null = null;

@@ -76,8 +76,8 @@ async function openRestored(
   const empty = await openLog({ ...options, handlers });
   if (!empty.ok) return empty;
   await empty.value.saveMetadata(kept.metadata);
-  // Before admission there is only the key, for which the invitation may be used up already.
-  // One transaction: with the group stored, the log no longer counts as empty.
+  // Before admission only the key is stored. It is restored too, since the invite may already have been used up for it. The group and
+  // its writes share one transaction, because a log with a group no longer counts as empty.
   if (kept.group !== null) await empty.value.saveFork(kept.group, 0, restoringOps(kept));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);

@@ -2,7 +2,10 @@
 import type { GroupSession } from '../../../main/peer/groups/group-session.ts';
 import type { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
 
-/** A look at another app should not cost the connections. Also the interval at which a busy page is checked, milliseconds. */
+/**
+ * How long a hidden page keeps its connections, so that a brief switch to another app does not drop them. Also the interval at which
+ * a busy page is checked again; milliseconds.
+ */
 export const GRACE_MS = 10_000;
 /** The longest wait for work that may never finish, such as a file that nobody fetches, milliseconds. */
 export const UNFINISHED_MS_MAX = 10 * 60_000;
@@ -17,7 +20,8 @@ export function demandOf(group: GroupFacts): BackgroundDemand {
   // The welcome may arrive, and with it the moment to send what the user has written meanwhile.
   if (phase.kind === 'joining') return 'needed';
   if (phase.kind !== 'open' || status === null) return 'none';
-  // A founder numbers the others' messages. Alone, it may have just sent an invitation in another app.
+  // A browser votes only if it founded the group, and then orders the others' messages. If no peer is connected, the user may have
+  // just sent an invite from another app.
   if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
   const isExchanging =
     status.pending > 0 || status.progress !== null || group.unreplicatedFiles > 0;

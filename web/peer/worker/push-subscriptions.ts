@@ -19,7 +19,7 @@ export class PushSubscriptions implements GroupListener {
   /** The peers by data folder, each with the JSON of the subscription that it was last given. */
   readonly #peers = new Map<string, { readonly push: Peer['push']; given: string }>();
   readonly #reported = new Set<string>();
-  /** Null until the page has looked: a subscription from the last visit must not be withdrawn meanwhile. */
+  /** Null until the page has checked its subscription: the one from the last visit must not be withdrawn meanwhile. */
   #page: PushTargetMessage | null = null;
 
   constructor(store: Store, post: (news: NotificationNews) => void, hasForwarder: boolean) {

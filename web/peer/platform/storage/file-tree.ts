@@ -25,7 +25,7 @@ export function fileError(code: string, path: string): Error {
   return Object.assign(new Error(`${code}: ${path}`), { code });
 }
 
-/** Paths are absolute and normalised; the root is the empty path's child. */
+/** Paths are absolute and normalised. The root folder is the empty string. */
 function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
@@ -33,7 +33,7 @@ function parentOf(path: string): string {
 export class FileTree {
   /** Called when no stored name leads to this content any more. */
   onUnlinked: (node: FileNode) => void = () => undefined;
-  /** Called when saving begins to fail, and again only after it has worked. Nobody waits for the write of a document. */
+  /** Called when a save fails, and not again until one has succeeded. Writers of documents don't await the save, so they see no error. */
   onUnsaved: () => void = () => undefined;
   readonly #db: LeasedDatabase;
   readonly #nodes: Map<string, TreeNode>;

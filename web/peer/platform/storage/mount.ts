@@ -15,7 +15,10 @@ export interface MountedStorage {
   readonly databases: Databases;
 }
 
-/** The first start's choice. It is kept: a start without OPFS would leave the log there behind the key's own messages. */
+/**
+ * Stores the retention chosen at the first start. It never changes: a later start without OPFS would write messages with the same
+ * key, and the log in OPFS would then lack them.
+ */
 const RETENTION_PATH = '/retention';
 
 let storage: MountedStorage | null = null;

@@ -22,7 +22,7 @@ export class SqliteConnection implements SqlDatabase {
   readonly c: Exports;
   readonly #db: Database;
   readonly #onClosed: () => void;
-  /** Callers drop statements without a word, as better-sqlite3 lets them. */
+  /** Finalizes statements when they are garbage-collected: as with better-sqlite3, callers never finalize them. */
   readonly #dropped = new FinalizationRegistry<() => void>((finalize) => finalize());
 
   constructor(sqlite: Sqlite3Static, db: Database, onClosed: () => void = () => undefined) {
