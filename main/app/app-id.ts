@@ -9,8 +9,8 @@ import { userFolder } from '../platform/fs/user-folder.ts';
  */
 export const APP_ID = 'chat.lockstep.app';
 
-/** Both exist once the app has been used. */
-const TRACES = ['lockstep.json', 'groups'];
+/** Entries that a data folder has once the app has run in it. */
+const DATA_ENTRIES = ['lockstep.json', 'groups'];
 
 /**
  * The default data folder. `usual` is Electron's default. On Windows that folder may roam with the user's account to
@@ -21,7 +21,8 @@ export function dataFolder(
   platform: NodeJS.Platform = process.platform,
   env: Readonly<Record<string, string | undefined>> = process.env,
 ): string {
-  if (platform !== 'win32' || TRACES.some((name) => existsSync(join(usual, name)))) return usual;
+  if (platform !== 'win32' || DATA_ENTRIES.some((name) => existsSync(join(usual, name))))
+    return usual;
   // LOCKSTEP_HOME applies to headless peers only.
   return join(userFolder({ ...env, LOCKSTEP_HOME: undefined }, platform), 'app');
 }

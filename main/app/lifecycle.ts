@@ -30,7 +30,7 @@ import { focusWindow } from './window/window.ts';
 const SHUTDOWN_STEP_MS = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
 const HAND_OVER_MS = 3_000;
-/** Time for the renderer to turn the files that the user has sent into records, before the user is asked; milliseconds. */
+/** How long quitting waits for the renderer to finish sending attachments before it asks the user, milliseconds. */
 const SENDING_MS = 3_000;
 
 export interface ShutdownOptions {
@@ -70,7 +70,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
       // waiting.
       const mayStop = async (): Promise<boolean> =>
         (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
-        (await mayEnd(window, closing.manager, sessionEnd));
+        (await mayQuitUnreplicated(window, closing.manager, sessionEnd));
       const ends = !staysInTray && !isAlwaysOn && (await mayStopSending(window, sessionEnd));
       if (ends && !sessionEnd.aborted) await closing.manager.flushMail();
       const staysOpen = ends
@@ -132,7 +132,7 @@ async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): P
 }
 
 /** Asks for confirmation if there are unreplicated messages or files, except at shutdown or logout. */
-async function mayEnd(
+async function mayQuitUnreplicated(
   window: BrowserWindow,
   manager: GroupManager,
   sessionEnd: AbortSignal,
@@ -141,7 +141,7 @@ async function mayEnd(
   return question === null || sessionEnd.aborted || confirm(window, sessionEnd, question);
 }
 
-/** Asks for confirmation if a join makes no progress while the app is closed. */
+/** Asks for confirmation if a join is unfinished and its request is in no mailbox, so that quitting would stall it. */
 async function mayStopWaiting(
   window: BrowserWindow,
   { manager }: ShutdownOptions,
@@ -218,7 +218,10 @@ async function flushRenderer(window: BrowserWindow): Promise<void> {
   await askRenderer(window, 'pagehide', HAND_OVER_MS);
 }
 
-/** Dispatches an event that collects the renderer's promises. Resolves with whether they have settled in time. */
+/**
+ * Dispatches `event` in the renderer, whose listeners add promises to its `detail`. Resolves with whether all of them
+ * settled within the timeout.
+ */
 async function askRenderer(
   window: BrowserWindow,
   event: 'beforequit' | 'pagehide',

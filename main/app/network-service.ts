@@ -2,8 +2,8 @@
 import { app } from 'electron';
 
 /**
- * Saves the launch of a process at every start. Linux only, where that process has no sandbox to lose. Must run before
- * the app is ready.
+ * Runs the network service inside the main process, which saves launching a process at every start. Linux only: there the
+ * separate process has no sandbox, so none is lost. Must run before the app is ready.
  */
 export function runNetworkServiceInProcess(): void {
   if (process.platform !== 'linux') return;

@@ -6,10 +6,10 @@ export type ServerSource =
   /** Without relays, the app stays out of every group's mailbox. */
   | { readonly kind: 'none' }
   | { readonly kind: 'defaults' }
-  /** These replace the default list, and may be contacted wherever they are. */
+  /** The user's URLs. They replace the default list, and may be contacted even at addresses that are not public. */
   | { readonly kind: 'own'; readonly urls: readonly string[] };
 
-/** A site's build has none of these options. */
+/** The command-line options about servers. All are absent when a site is built, which reads only the environment. */
 interface ServerOptions {
   readonly mailbox?: readonly string[];
   readonly fileServers?: readonly string[];
@@ -36,7 +36,7 @@ export function fileServerSourceOf(line: ServerOptions, env: Environment): Serve
   return sourceOf(urls.map(normaliseFileServerUrl), isFileServerUrl);
 }
 
-/** The servers to pick from, and those that need not be public. */
+/** `candidates`: the servers that may be chosen for a group. `allowed`: those that are exempt from the SSRF guard. */
 export function serversOf(
   source: ServerSource,
   defaults: readonly string[],

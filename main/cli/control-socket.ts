@@ -45,7 +45,10 @@ export interface ControlLogBatch {
   readonly hidings?: readonly ControlMessage[];
 }
 
-/** A pending message on the socket, where other versions expect its payload under `said`, and a list's style under `look`. */
+/**
+ * A pending message in the socket's format, which other versions of Lockstep read too: `payload` is named `said` there, and
+ * a list's `style` is named `look`.
+ */
 export type ControlMessage = Omit<PendingMessage, 'payload'> & {
   readonly said: PendingMessage['payload'];
 };
@@ -58,7 +61,7 @@ export type ControlHandlers = {
 };
 
 const REQUEST = /^(status|invite|log|probe)(?: (\d{1,15}))?\n$/;
-/** Requests a pin of the peer's database or, in the app, of the named group's database. */
+/** Requests a pin, which keeps the database file unchanged while a backup copies it. In the app, the argument names the group. */
 const PIN_REQUEST = /^pin(?: ([\w-]{1,64}))?\n$/;
 /** Maximum length of a request, in characters. */
 const REQUEST_LENGTH_MAX = 70;
@@ -81,7 +84,7 @@ const PIPE_FILE = 'peer.pipe';
 export const GROUPS_FOLDER = 'groups';
 
 /**
- * Serves requests until the server is closed; without an `handlers`, only pin requests. This process must own the data
+ * Serves requests until the server is closed; if `handlers` is null, only pin requests. This process must own the data
  * folder, because a socket left behind by a crash is removed.
  */
 export function serveControlSocket(
@@ -106,12 +109,12 @@ export function serveControlSocket(
       } else if (asked.includes('\n') || asked.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
-  const notHeard = (why: string): void => log.warn('commands-not-heard', { why });
-  server.on('error', ({ message }) => notHeard(message));
+  const warnNotListening = (why: string): void => log.warn('commands-not-heard', { why });
+  server.on('error', ({ message }) => warnNotListening(message));
   try {
     listenIn(folder, server);
   } catch (error) {
-    notHeard((error as Error).message);
+    warnNotListening((error as Error).message);
   }
   return server;
 }

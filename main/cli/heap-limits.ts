@@ -11,13 +11,14 @@ import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import type { FileState } from '../../shared/model.ts';
 
 /**
- * Maximum size of the young generation. A quarter of this costs 10 % more CPU time per message; a larger one saves
- * little and costs 10 to 40 MB.
+ * Maximum size of the young generation. A limit of a quarter of this costs 10 % more CPU time per message; a higher limit
+ * saves little time and costs 10 to 40 MB.
  */
 const YOUNG_BYTES_MAX = 16 * 1024 * 1024;
 
 /**
- * Growth of the old generation that triggers a major collection. 30 costs 4 % more CPU time per message and saves 2 MB.
+ * Growth of the old generation that triggers a major collection. A value of 30 would save 2 MB, and cost 4 % more CPU time
+ * per message.
  */
 const OLD_GROWTH_PERCENT = 100;
 

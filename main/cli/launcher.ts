@@ -79,7 +79,7 @@ if (isNewEnough()) {
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   }
-  // A subcommand opens no log on a thread. For a peer, the thread loads while the program does.
+  // A subcommand prestarts no storage thread. For a peer it starts now, so that it loads in parallel with the program.
   if (process.argv[2]?.startsWith('-') !== false) {
     (await import('../platform/workers/worker-thread.ts')).prestartWorker('storage-worker');
   }

@@ -1,4 +1,4 @@
-/** The log of a running peer as `export` gets it through the control socket, because that peer locks its database. */
+/** Encodes a running peer's log for the control socket. `export` reads it there, because the peer locks its database. */
 import { deserialize, serialize } from 'node:v8';
 import type { PendingMessage, Seq } from '../../shared/model.ts';
 import { isVoice } from '../../shared/record/attachment.ts';

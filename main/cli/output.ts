@@ -79,7 +79,7 @@ export class BufferedStdout {
       write(bytes);
       if (bytes.length < PIECE_BYTES) continue;
       this.#push(bytes.take());
-      while (this.#waitingBytes > PIECE_BYTES) await this.#moved(null);
+      while (this.#waitingBytes > PIECE_BYTES) await this.#awaitProgress(null);
     }
     this.#push(bytes.take());
     this.#inLongLine = false;
@@ -92,7 +92,7 @@ export class BufferedStdout {
   async #serveDrainers(): Promise<void> {
     this.#flush();
     while (this.#drainers > 0) {
-      if (this.#waitingBytes > 0) await this.#moved(null);
+      if (this.#waitingBytes > 0) await this.#awaitProgress(null);
       this.#wake();
       await new Promise<void>((resolve) => setImmediate(resolve));
     }
@@ -113,18 +113,18 @@ export class BufferedStdout {
   async drained(): Promise<void> {
     this.#drainers += 1;
     this.#flush();
-    while (this.#waitingBytes > 0 || this.#inLongLine) await this.#moved(null);
+    while (this.#waitingBytes > 0 || this.#inLongLine) await this.#awaitProgress(null);
     this.#drainers -= 1;
   }
 
   /** Resolves once the output is no longer overfull, or the reader has closed. */
   async untilNotOverfull(): Promise<void> {
-    while (this.overfull && !this.#gone) await this.#moved(null);
+    while (this.overfull && !this.#gone) await this.#awaitProgress(null);
   }
 
   /** Resolves once all long lines are written, or the reader has been idle for `idleMs`. */
   async longLinesWritten(idleMs: number): Promise<void> {
-    while (this.#longLines > 0 && (await this.#moved(idleMs))) {
+    while (this.#longLines > 0 && (await this.#awaitProgress(idleMs))) {
       // The reader is alive.
     }
   }
@@ -135,13 +135,13 @@ export class BufferedStdout {
    */
   async flushed(idleMs: number): Promise<void> {
     this.#flush();
-    while ((this.#waitingBytes > 0 || this.#longLines > 0) && (await this.#moved(idleMs))) {
+    while ((this.#waitingBytes > 0 || this.#longLines > 0) && (await this.#awaitProgress(idleMs))) {
       // The reader is alive.
     }
   }
 
   /** Resolves when the reader consumes a chunk or closes; with false if neither happens within `ms`. */
-  async #moved(ms: number | null): Promise<boolean> {
+  async #awaitProgress(ms: number | null): Promise<boolean> {
     return new Promise((resolve) => {
       const timer = ms === null ? undefined : setTimeout(() => done(false), ms);
       const done = (moved: boolean): void => {

@@ -11,7 +11,7 @@ export interface PagesOption {
   readonly publicOrigin: string | null;
 }
 
-/** Null without `--pages`. A bare port is for the whole network, or for a proxy on this machine if there is a URL. */
+/** Null without `--pages`. A port without a host listens on all interfaces, or on loopback if `--pages-url` names a proxy. */
 export function parsePages(
   address: string | undefined,
   url: string | undefined,

@@ -16,11 +16,14 @@ import type { HeadlessInterface } from './user-interface.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const OWN_FINAL_MS = 10_000;
-/** Total time for shutdown if the output's reader has stalled, and the minimum idle time that the reader is allowed. */
+/**
+ * At shutdown, the output's reader may be idle for what is left of `LEAVE_MS`, but at least for `FLUSH_MS_MIN`. Then the
+ * process exits without writing the rest.
+ */
 const LEAVE_MS = 2_900;
 const FLUSH_MS_MIN = 200;
-/** How long the reader may stall on a long answer before the peer leaves anyway. */
-const ANSWERS_MS = 400;
+/** How long the output's reader may stall on a streamed `history` event before the peer leaves anyway. */
+const HISTORY_STALL_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
 const UNACCEPTED_MAX = 8_192;
 /** Entries per disk read when a slow reader catches up. */
@@ -158,7 +161,7 @@ export class HeadlessSession {
 
   /** Finishes long answers before the log closes, as long as the reader keeps reading. */
   async #leave(how?: LeaveMode): Promise<void> {
-    await this.#output.longLinesWritten(ANSWERS_MS);
+    await this.#output.longLinesWritten(HISTORY_STALL_MS);
     await this.#peer?.leave(how);
   }
 
@@ -211,8 +214,8 @@ export class HeadlessSession {
 
   #onFinal(entries: readonly Entry[]): void {
     this.#final = entries.at(-1)?.seq ?? this.#final;
-    // A slow reader gets the rest from disk later, which bounds memory. After a refill that ended early, nothing more
-    // is shown, because there would be a gap.
+    // If the output's reader is slow, the entries are read again from disk later, which bounds memory. If such a read ended
+    // early, these entries are not shown either, because the output would have a gap.
     const follows = entries[0]?.seq === this.#shown + 1;
     if (!follows || this.#refilling || this.#output.congested) void this.#refill();
     else this.#show(entries);

@@ -23,7 +23,10 @@ async function pinnedRowsOf(source: ExportSource): Promise<readonly PinnedRow[]>
   });
 }
 
-/** Paragraphs of plain text. Each begins with the exporter's own words; the caller indents their further lines. */
+/**
+ * The description and the pins as paragraphs of plain text. Each begins with a label that the export adds, and the caller
+ * indents its further lines, so that a member's text cannot pose as a line of the export.
+ */
 export async function infoParagraphsOf(source: ExportSource): Promise<readonly string[]> {
   const { info: { description } = {}, names } = source;
   const pins = (await pinnedRowsOf(source)).map(({ by, row }) => {

@@ -38,7 +38,10 @@ export interface ExportableLog {
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
-  /** The messages that are not final, void unless they are signed and their author may write them. */
+  /**
+   * The pending messages. A text without a valid signature is flagged as unsigned. Any other record is void if it is unsigned,
+   * or needs an admin and its author is not in `admins`.
+   */
   readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly PendingMessage[];
   /** The data folder, which has the pictures. */
   readonly folder?: string;
@@ -138,11 +141,11 @@ class MembersFromLog {
     return this.#roster.decisionsFrom(seq);
   }
 
-  /** Takes the names in the pending messages. Returns those messages in order, with their topics. */
+  /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
   applyPending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
     const filings: Filings = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
-      // A peer that is not running names the device as the author.
+      // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
       const device = given.device ?? given.author;
       const key = this.#roster.personOf(given.author);
       const message = { ...given, author: key, device };

@@ -10,7 +10,10 @@ export const FILE_CHUNK_BYTES = 1024 * 1024;
 export const DIGEST_BYTES = 32;
 /** At this size the manifest takes 128 KiB. */
 export const FILE_BYTES_MAX = 4 * 1024 ** 3;
-/** The largest file that a metered connection carries unasked, and the largest picture or voice message that a visible row requests. */
+/**
+ * The largest file that is transferred automatically over a metered connection. Also the largest picture or voice message
+ * that is downloaded automatically when its row is visible.
+ */
 export const SMALL_FILE_BYTES_MAX = 10 * 1024 * 1024;
 
 /** Domain separation for the file digest. */

@@ -33,22 +33,22 @@ function partsOfGif(view: DataView): readonly FilePart[] | null {
   return frame === null ? null : [[0, frame.end], Uint8Array.of(GIF_END)];
 }
 
-/** Without the brand of a sequence, a decoder shows the still image that the file has beside its frames. */
+/** Replaces the image-sequence brand `avis` with `avif`. A decoder then shows the still image that the file has beside its frames. */
 function partsOfAvif(head: Uint8Array, size: number): readonly FilePart[] | null {
   if (!brandsOf(head).includes('avis')) return null;
   const ftyp = latin1At(head, 0, Math.min(256, viewOf(head).getUint32(0)));
   return [latin1Bytes(ftyp.replaceAll('avis', 'avif')), [ftyp.length, size]];
 }
 
-const [PNG_MOVES, PNG_PIXELS] = [0x61_63_54_4c, 0x49_44_41_54];
+const [PNG_ACTL, PNG_IDAT] = [0x61_63_54_4c, 0x49_44_41_54];
 
 /** Without the `acTL` chunk, decoders ignore the other animation chunks. */
 function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
   let at = 8;
   for (;;) {
     const [end, name] = [at + 12 + view.getUint32(at), view.getUint32(at + 4)];
-    if (name === PNG_PIXELS) return null;
-    if (name === PNG_MOVES) {
+    if (name === PNG_IDAT) return null;
+    if (name === PNG_ACTL) {
       return [
         [0, at],
         [end, size],
@@ -59,13 +59,13 @@ function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
 }
 
 const [VP8X, ANMF, VP8] = [0x56_50_38_58, 0x41_4e_4d_46, 0x56_50_38_20];
-const WEBP_MOVES = 0x02;
-const WEBP_COVERS = 0x10;
+const WEBP_ANIMATION_FLAG = 0x02;
+const WEBP_ALPHA_FLAG = 0x10;
 /** A frame's header: position, size and duration. */
 const FRAME_HEAD = 16;
 
 function partsOfWebp(view: DataView): readonly FilePart[] | null {
-  if (view.getUint32(12) !== VP8X || (view.getUint8(20) & WEBP_MOVES) === 0) return null;
+  if (view.getUint32(12) !== VP8X || (view.getUint8(20) & WEBP_ANIMATION_FLAG) === 0) return null;
   let at = 12;
   while (view.getUint32(at) !== ANMF) at += 8 + even(view.getUint32(at + 4, true));
   const [from, to] = [at + 8 + FRAME_HEAD, at + 8 + view.getUint32(at + 4, true)];
@@ -77,7 +77,7 @@ function partsOfWebp(view: DataView): readonly FilePart[] | null {
   w.setUint32(12, VP8X);
   w.setUint32(16, 10, true);
   // Only a plain VP8 frame has no alpha channel.
-  w.setUint8(20, view.getUint32(from) === VP8 ? 0 : WEBP_COVERS);
+  w.setUint8(20, view.getUint32(from) === VP8 ? 0 : WEBP_ALPHA_FLAG);
   for (let i = 0; i < 6; i += 1) w.setUint8(24 + i, view.getUint8(at + 14 + i));
   return [head, [from, to]];
 }

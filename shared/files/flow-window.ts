@@ -19,7 +19,7 @@ export class CongestionWindow {
   bytes = WINDOW_BYTES_FIRST;
   #bestMs = Infinity;
   #hasBeenLate = false;
-  /** The recent excess of late replies over timely ones. */
+  /** Late replies minus timely ones since the window last shrank; never below 0. */
   #late = 0;
 
   /** Takes the round-trip time of a PING. */

@@ -25,13 +25,13 @@ export function replicasBefore(
     readonly self: PeerKey;
   },
 ): readonly PeerKey[] {
-  const placeOf = (key: PeerKey): string => {
+  const rankOf = (key: PeerKey): string => {
     const w = new ByteWriter();
     w.key(digest);
     w.key(key);
     // `~` sorts after every hex digit, which puts senders first.
     return (authors.has(key) ? '' : '~') + readKey(sha256(w.take()), 0);
   };
-  const own = placeOf(self);
-  return others.filter((key) => placeOf(key) < own);
+  const own = rankOf(self);
+  return others.filter((key) => rankOf(key) < own);
 }

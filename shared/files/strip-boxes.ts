@@ -15,9 +15,12 @@ interface Patch {
 }
 
 const STRUCTURE = /^(?:ftyp|styp|mdat|moof|mfra|sidx|ssix|pdin|wide)$/;
-/** Known to hold no media data. Padding may hold an earlier `moov` box; Samsung appends a video and the place to a photo. */
+/**
+ * Top-level boxes that hold no media data, and are zeroed. Padding may hold an earlier `moov` box, and Samsung appends a
+ * video and the location to a photo.
+ */
 const BLANKED = /^(?:free|skip|junk|pnot|PICT|uuid|udta|meta|XMP_|mpvd|sefd)$/;
-/** The renderer must allocate the zeros that it sends. */
+/** Limit on the bytes that are zeroed, because the renderer must allocate them in order to send the file. */
 const ZEROED_BYTES_MAX = 256 * 1024 * 1024;
 const ZEROS_BYTES = 64 * 1024;
 
@@ -29,7 +32,7 @@ export async function stripBoxes(
   const boxes = await topBoxesOf(source);
   const isIndex = ({ type }: Box): boolean => type === 'moov' || (isHeif && type === 'meta');
   const indexes = boxes.filter(isIndex);
-  // An image sequence has one of each.
+  // At most two: an image sequence has both a `moov` and a `meta` box.
   if (indexes.length === 0 || indexes.length > 2) return null;
   // Cameras append data of their own after the last box.
   let isComplete = (boxes.at(-1)?.end ?? 0) + 8 > source.size;

@@ -19,7 +19,7 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
   makePrivateFolder(folder);
   const append = rotatingFile(file, join(folder, 'lockstep.old.log'));
   const write = (line: string): void => {
-    unlessImpossible(() => writeSync(2, line));
+    ignoreErrors(() => writeSync(2, line));
     append(line);
   };
   const log = createLogger({ level: isLogLevel(level) ? level : 'info', write });
@@ -32,18 +32,18 @@ export function rotatingFile(file: string, old: string): (line: string) => void 
   let size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   return (line) => {
     if (size >= LOG_BYTES_MAX) {
-      unlessImpossible(() => retryWhileBusySync(() => renameSync(file, old)));
+      ignoreErrors(() => retryWhileBusySync(() => renameSync(file, old)));
       size = 0;
     }
     // If the rotation failed, the file is truncated anyway.
     const flag = size === 0 ? 'w' : 'a';
-    unlessImpossible(() => writeFileSync(file, line, { mode: 0o600, flag }));
+    ignoreErrors(() => writeFileSync(file, line, { mode: 0o600, flag }));
     size += Buffer.byteLength(line);
   };
 }
 
 /** Ignores write errors, such as a closed stderr or a full disk: logging must never throw. */
-function unlessImpossible(write: () => void): void {
+function ignoreErrors(write: () => void): void {
   try {
     write();
   } catch {

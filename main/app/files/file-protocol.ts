@@ -31,7 +31,7 @@ export async function serveAttachment(
   if (found === null) return null;
   const { file, type } = found;
   const headers = { ...HEADERS, 'content-type': type };
-  const part = partIn(range, file.size);
+  const part = parseRange(range, file.size);
   if (part === null) {
     const none = { ...headers, 'content-range': `bytes */${file.size}` };
     return new Response(null, { status: 416, headers: none });
@@ -45,7 +45,7 @@ export async function serveAttachment(
 }
 
 /** Parses an HTTP `Range` header; `to` is exclusive. Null if the range is not satisfiable. */
-function partIn(
+function parseRange(
   range: string | null,
   size: number,
 ): { readonly from: number; readonly to: number } | null {

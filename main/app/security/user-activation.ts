@@ -5,7 +5,7 @@
 import type { WebContents } from 'electron';
 
 /** How long a click stays valid, milliseconds; a busy renderer may react this late. */
-const ANSWER_MS = 5_000;
+const ACTIVATION_MS = 5_000;
 
 /** Monotonic time of the last unconsumed click. */
 const unused = new WeakMap<WebContents, number>();
@@ -58,5 +58,5 @@ export function takeHold(page: WebContents): boolean {
 function takeFrom(map: WeakMap<WebContents, number>, page: WebContents): boolean {
   const at = map.get(page) ?? -Infinity;
   map.delete(page);
-  return performance.now() - at <= ANSWER_MS;
+  return performance.now() - at <= ACTIVATION_MS;
 }

@@ -28,7 +28,7 @@ interface SleepBlockerOptions {
 }
 
 /** Polling interval of the power source, milliseconds: not every system reports unplugging. */
-const ASK_MS = 60_000;
+const POLL_MS = 60_000;
 
 /** Blocks system sleep, so that this peer stays available to its groups. */
 export class SleepBlocker {
@@ -46,7 +46,7 @@ export class SleepBlocker {
     const { blocker, isOnBattery, isWanted } = this.#options;
     const isOn = isWanted();
     if (isOn) {
-      this.#timer ??= setInterval(() => this.applySettings(), ASK_MS);
+      this.#timer ??= setInterval(() => this.applySettings(), POLL_MS);
     } else if (this.#timer !== null) {
       clearInterval(this.#timer);
       this.#timer = null;

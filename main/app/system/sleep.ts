@@ -20,8 +20,9 @@ export interface PowerMonitor {
 const AWAKE_CHECK_MS = 10_000;
 
 /**
- * Suspends the peers before each sleep and resumes them after it. `delaySleep` makes the system wait for the leave. The
- * returned function does the same for a logout that the user may still cancel.
+ * Suspends the peers before each sleep and resumes them after it. `delaySleep` makes the system wait until they have left
+ * their groups. Returns a function that suspends them for a logout; they resume on user input, in case the logout is
+ * cancelled.
  */
 export function leaveForSleep(
   monitor: PowerMonitor,

@@ -18,7 +18,7 @@ export interface TrayOptions {
 }
 
 /** Timeout of the D-Bus query, milliseconds. */
-const ANSWER_MS = 1_000;
+const DBUS_TIMEOUT_MS = 1_000;
 /** Delay between queries while the desktop is starting, milliseconds. */
 const RETRY_MS = 1_000;
 const RETRIES = 20;
@@ -101,7 +101,7 @@ async function showsIcons(platform: NodeJS.Platform): Promise<boolean> {
     'string:IsStatusNotifierHostRegistered',
   ];
   try {
-    const answer = await promisify(execFile)('dbus-send', question, { timeout: ANSWER_MS });
+    const answer = await promisify(execFile)('dbus-send', question, { timeout: DBUS_TIMEOUT_MS });
     return answer.stdout.includes('boolean true');
   } catch {
     return false;

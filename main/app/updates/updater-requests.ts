@@ -10,7 +10,9 @@ import { request } from 'node:https';
 import { ElectronHttpExecutor } from 'electron-updater/out/electronHttpExecutor.js';
 import { REDIRECT_CODES } from '../../../shared/http-redirects.ts';
 
-type Question = Omit<RequestOptions, 'headers'> & { readonly headers?: OutgoingHttpHeaders };
+type UpdaterRequestOptions = Omit<RequestOptions, 'headers'> & {
+  readonly headers?: OutgoingHttpHeaders;
+};
 
 /**
  * Strips the header with which electron-updater identifies a computer, and reports redirects through Electron's
@@ -18,7 +20,7 @@ type Question = Omit<RequestOptions, 'headers'> & { readonly headers?: OutgoingH
  */
 export class UpdaterRequests extends ElectronHttpExecutor {
   override createRequest(
-    { headers = {}, ...options }: Question,
+    { headers = {}, ...options }: UpdaterRequestOptions,
     callback: (response: IncomingMessage) => void,
   ): never {
     const { 'x-user-staging-id': _, ...otherHeaders } = headers;
@@ -37,7 +39,10 @@ export class UpdaterRequests extends ElectronHttpExecutor {
 }
 
 /** The absolute address to which a response redirects; null for any other response. */
-function redirectOf(response: IncomingMessage, asked: Omit<Question, 'headers'>): string | null {
+function redirectOf(
+  response: IncomingMessage,
+  asked: Omit<UpdaterRequestOptions, 'headers'>,
+): string | null {
   const { headers, statusCode = 0 } = response;
   const { hostname, path, port, protocol } = asked;
   const base = `${protocol ?? 'https:'}//${hostname ?? ''}:${port ?? ''}${path ?? '/'}`;

@@ -92,7 +92,7 @@ async function copyApp(root: string, to: string): Promise<readonly string[]> {
     warnings.push(...(await copyGroup(join(root, path), join(to, path), pin)));
     await sync(join(to, GROUPS_FOLDER));
   }
-  // What the app knows of the user's other devices, chats of two and the recovery file.
+  // The JSON files beside the groups' folders: the state of the user's other devices, direct chats and recovery file.
   for (const { name } of await entriesIn(join(root, GROUPS_FOLDER))) {
     const path = join(GROUPS_FOLDER, name);
     if (name.endsWith('.json')) await copyIfThere(join(root, path), join(to, path));

@@ -11,7 +11,7 @@ import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
 import type { SubcommandResult } from './subcommand.ts';
 
-/** Succeeds if a peer answers, or if every server keeps what it is given. */
+/** Succeeds if a peer accepts connections at the address, or if every server stores the probe's test data. */
 export function runCheckCommand(args: readonly string[]): Promise<SubcommandResult> {
   const [first = ''] = args;
   if (first.startsWith('--')) return checkRunningPeer(args);

@@ -77,7 +77,7 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
 /** Opens a data folder's log, through its running peer or from disk. The error is a message for the user. */
 async function openLog(folder: string): Promise<Result<OpenLog, string>> {
   const running = await logOfRunning(folder);
-  // A running peer locks its database, so its answer takes precedence.
+  // A running peer locks its database, so the database is opened only if no peer has supplied the log.
   return running.ok || !existsSync(join(folder, DATABASE_FILE)) ? running : logOnDisk(folder);
 }
 

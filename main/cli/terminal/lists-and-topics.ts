@@ -121,8 +121,8 @@ function topicLine({ isClosed, name }: TopicView): string {
   return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
 }
 
-/** Formats a message's sequence number and a topic's name for the terminal. */
-interface Known {
+/** Look-ups for the line of a record: a message's sequence number and a topic's name, both formatted for the terminal. */
+interface RecordLookups {
   readonly numberOf: (message: MessageId) => string;
   readonly topicName: (topic: TopicId) => string;
 }
@@ -133,7 +133,7 @@ export function describeListOrTopicRecord(
     Payload,
     { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }
   >,
-  { numberOf, topicName }: Known,
+  { numberOf, topicName }: RecordLookups,
 ): string {
   switch (payload.kind) {
     case 'pick':

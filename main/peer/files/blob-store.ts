@@ -35,7 +35,7 @@ const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64
 const RETRY_MS = 60_000;
 
 /** A complete or partial blob. */
-interface Held {
+interface StoredBlob {
   readonly size: number;
   /** The manifest. For a complete blob it is loaded on the first read, and null until then. */
   list: Uint8Array | null;
@@ -61,9 +61,9 @@ export class BlobStore {
   readonly #folder: string;
   readonly #listener: BlobStoreListener;
   readonly #copies: TemporaryCopies | null;
-  readonly #held = new Map<string, Held>();
+  readonly #held = new Map<string, StoredBlob>();
   /** Serialises the operations on each blob, so that a write never overlaps a removal. */
-  readonly #turns = new Map<string, Promise<unknown>>();
+  readonly #queues = new Map<string, Promise<unknown>>();
   /** Blobs whose removal failed, as it does on Windows while another program has them open. */
   readonly #stuck = new Set<string>();
   #retrying: Timer | null = null;
@@ -94,7 +94,7 @@ export class BlobStore {
       const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
       if (isOwn === undefined) continue;
       const sizes = sizesOf(digest);
-      if (sizes.length === 0) await isRemoved(files.join(folder, name));
+      if (sizes.length === 0) await tryRemove(files.join(folder, name));
       else if (name !== digest) continue;
       else if (names.has(digest + WHOLE)) await store.#findWhole(digest, sizes);
       else unfinished.push(digest);
@@ -102,7 +102,7 @@ export class BlobStore {
     let before: Promise<void> = Promise.resolve();
     for (const digest of unfinished) {
       const previous = before;
-      before = store.#inTurn(digest, () =>
+      before = store.#enqueue(digest, () =>
         previous.then(() => store.#scan(digest, sizesOf(digest))),
       );
     }
@@ -111,7 +111,7 @@ export class BlobStore {
 
   /** Resolves when all scans, writes and removals in progress have finished. */
   async settled(): Promise<void> {
-    await Promise.all(this.#turns.values());
+    await Promise.all(this.#queues.values());
   }
 
   async #findWhole(digest: string, sizes: readonly number[]): Promise<void> {
@@ -141,7 +141,8 @@ export class BlobStore {
   }
 
   /**
-   * Rebuilds a damaged manifest from the blob, which may be the last good copy. If the blob is damaged too, removes it.
+   * Reads a blob's manifest. A damaged one is rebuilt from the blob, which may be the last good copy. If the blob is damaged
+   * too, removes it and returns null.
    */
   async #readManifest(
     digest: string,
@@ -177,7 +178,7 @@ export class BlobStore {
   async manifestOf(digest: string): Promise<Uint8Array | null> {
     const held = this.#held.get(digest);
     if (held === undefined || held.list !== null) return held?.list ?? null;
-    return this.#inTurn(digest, async () => {
+    return this.#enqueue(digest, async () => {
       if (this.#held.get(digest) !== held || held.list !== null) return held.list;
       try {
         held.list = (await this.#readManifest(digest, [held.size], WHOLE))?.list ?? null;
@@ -202,13 +203,13 @@ export class BlobStore {
   /** Creates an empty blob for a download. Returns `wrong` if size and manifest do not match the digest. */
   begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
     if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
-    return this.#inTurn(digest, async () => {
+    return this.#enqueue(digest, async () => {
       if (this.#held.has(digest)) return 'stored';
       const path = this.#pathOf(digest);
       return this.#storing(digest, async () => {
         await this.#makeFolder();
         // A stale manifest of a vanished blob would make the new one look complete at the next start.
-        await isRemoved(path + WHOLE);
+        await tryRemove(path + WHOLE);
         await files.write(path + (size === 0 ? WHOLE : FETCHING), list);
         await files.write(path, NOTHING);
         this.#held.set(digest, { size, list, missing: allChunks(size) });
@@ -221,7 +222,7 @@ export class BlobStore {
     const held = this.#held.get(digest);
     if (held === undefined || held.list === null) return 'refused';
     const isRight = isValidChunk({ size: held.size, list: held.list }, piece, bytes);
-    return this.#inTurn(digest, async () => {
+    return this.#enqueue(digest, async () => {
       if (!(await isRight)) return 'wrong';
       // Meanwhile the blob was removed, or replaced by an import.
       if (this.#held.get(digest) !== held) return 'refused';
@@ -229,7 +230,7 @@ export class BlobStore {
     });
   }
 
-  async #write(digest: string, held: Held, piece: number, bytes: Uint8Array): Promise<void> {
+  async #write(digest: string, held: StoredBlob, piece: number, bytes: Uint8Array): Promise<void> {
     const path = this.#pathOf(digest);
     const file = await files.open(path, 'update');
     try {
@@ -262,14 +263,14 @@ export class BlobStore {
   }
 
   /** Runs `work` after all earlier operations on the same blob. */
-  async #inTurn<Value>(digest: string, work: () => Promise<Value>): Promise<Value> {
-    const turn = (this.#turns.get(digest) ?? Promise.resolve()).then(work);
+  async #enqueue<Value>(digest: string, work: () => Promise<Value>): Promise<Value> {
+    const turn = (this.#queues.get(digest) ?? Promise.resolve()).then(work);
     const settled = turn.catch(() => undefined);
-    this.#turns.set(digest, settled);
+    this.#queues.set(digest, settled);
     try {
       return await turn;
     } finally {
-      if (this.#turns.get(digest) === settled) this.#turns.delete(digest);
+      if (this.#queues.get(digest) === settled) this.#queues.delete(digest);
     }
   }
 
@@ -291,15 +292,15 @@ export class BlobStore {
   }
 
   /** Damage may span several chunks, so the whole blob is verified before any chunk is stored again. */
-  #noteDamage(digest: string, held: Held, manifest: Manifest, piece: number): void {
+  #noteDamage(digest: string, held: StoredBlob, manifest: Manifest, piece: number): void {
     if (this.#held.get(digest) !== held) return;
     held.missing.add(piece);
     const path = this.#pathOf(digest);
-    void this.#inTurn(digest, async () => {
+    void this.#enqueue(digest, async () => {
       if (this.#held.get(digest) !== held) return;
       await this.#storing(digest, async () => {
         await files.write(path + FETCHING, manifest.list);
-        await isRemoved(path + WHOLE);
+        await tryRemove(path + WHOLE);
         for (const bad of await badChunks(path, manifest)) held.missing.add(bad);
       });
       this.#listener(digest, 'scanned');
@@ -327,7 +328,7 @@ export class BlobStore {
     return new FileImport(file, {
       keep: async (size, list) => {
         const digest = hexOf(fileDigest(sha256, size, list));
-        await this.#inTurn(digest, async () => {
+        await this.#enqueue(digest, async () => {
           await files.write(this.#pathOf(digest) + WHOLE, list);
           await files.rename(path, this.#pathOf(digest));
           this.#held.set(digest, { size, list, missing: new Set() });
@@ -335,7 +336,7 @@ export class BlobStore {
         await onKept?.(digest);
         return digest;
       },
-      drop: () => isRemoved(path),
+      drop: () => tryRemove(path),
     });
   }
 
@@ -376,7 +377,7 @@ export class BlobStore {
   async remove(digest: string): Promise<void> {
     // Reject reads and writes at once, before the queued removal runs.
     this.#held.delete(digest);
-    await this.#inTurn(digest, async () => {
+    await this.#enqueue(digest, async () => {
       this.#held.delete(digest);
       await this.#copies?.remove(digest);
       await this.#clear(digest);
@@ -385,7 +386,7 @@ export class BlobStore {
 
   async #clear(digest: string): Promise<void> {
     const path = this.#pathOf(digest);
-    const areRemoved = await Promise.all([path, path + WHOLE, path + FETCHING].map(isRemoved));
+    const areRemoved = await Promise.all([path, path + WHOLE, path + FETCHING].map(tryRemove));
     if (areRemoved.every(Boolean)) this.#stuck.delete(digest);
     else this.#stuck.add(digest);
     if (this.#stuck.size > 0)
@@ -395,7 +396,7 @@ export class BlobStore {
   #retry(): void {
     this.#retrying = null;
     for (const digest of this.#stuck) {
-      void this.#inTurn(digest, async () => {
+      void this.#enqueue(digest, async () => {
         // The same file may have been stored again meanwhile.
         if (this.#held.has(digest)) this.#stuck.delete(digest);
         else await this.#clear(digest);
@@ -418,7 +419,7 @@ export class BlobStore {
 }
 
 /** False if the removal fails, as it does for a folder. */
-function isRemoved(path: string): Promise<boolean> {
+function tryRemove(path: string): Promise<boolean> {
   return files.remove(path).then(
     () => true,
     () => false,

@@ -3,7 +3,7 @@ import { Alarm } from '../clock.ts';
 
 const INTERVAL_MS = 250;
 
-/** `holders`: only the set of other members who have the file has changed. `bytes` includes that. */
+/** `holders`: only the set of other members who have the file has changed. `bytes`: any part of its state may have. */
 export type FileChange = 'bytes' | 'holders';
 
 export class FileChangeThrottle {

@@ -4,27 +4,27 @@
  */
 import type { Timer } from '#platform/runtime';
 
-const ASK_MS = 1_000;
-const ASKS = 30;
+const POLL_MS = 1_000;
+const POLLS_MAX = 30;
 
 export class DeliveryPoller {
-  readonly #isOpen: (digest: string) => boolean;
+  readonly #isUndelivered: (digest: string) => boolean;
   readonly #find: (digest: string) => void;
   /** Remaining polls per file. */
-  readonly #asks = new Map<string, number>();
+  readonly #pollsLeft = new Map<string, number>();
   #timer: Timer | null = null;
 
-  /** `isOpen`: no other member is known to have the file. `find` broadcasts FIND. */
-  constructor(isOpen: (digest: string) => boolean, find: (digest: string) => void) {
-    this.#isOpen = isOpen;
+  /** `isUndelivered`: whether no other member is known to have the file. `find` broadcasts FIND. */
+  constructor(isUndelivered: (digest: string) => boolean, find: (digest: string) => void) {
+    this.#isUndelivered = isUndelivered;
     this.#find = find;
   }
 
   /** Called when a peer requests bytes of a file. */
   expect(digest: string): void {
-    if (!this.#isOpen(digest)) return;
-    this.#asks.set(digest, ASKS);
-    this.#timer ??= setInterval(() => this.#ask(), ASK_MS);
+    if (!this.#isUndelivered(digest)) return;
+    this.#pollsLeft.set(digest, POLLS_MAX);
+    this.#timer ??= setInterval(() => this.#poll(), POLL_MS);
   }
 
   close(): void {
@@ -32,14 +32,14 @@ export class DeliveryPoller {
     this.#timer = null;
   }
 
-  #ask(): void {
-    for (const [digest, left] of this.#asks) {
-      if (left === 0 || !this.#isOpen(digest)) this.#asks.delete(digest);
+  #poll(): void {
+    for (const [digest, left] of this.#pollsLeft) {
+      if (left === 0 || !this.#isUndelivered(digest)) this.#pollsLeft.delete(digest);
       else {
-        this.#asks.set(digest, left - 1);
+        this.#pollsLeft.set(digest, left - 1);
         this.#find(digest);
       }
     }
-    if (this.#asks.size === 0) this.close();
+    if (this.#pollsLeft.size === 0) this.close();
   }
 }

@@ -73,15 +73,15 @@ export class DiskQuota {
   }
 
   /**
-   * Calls `take` once the request fits, evicting files if necessary; never calls it if too little can be evicted.
-   * Requests that need an eviction are serialised, and those that fit bypass them. `take` runs while the space is still
+   * Calls `reserve` once the request fits, evicting files if necessary; never calls it if too little can be evicted.
+   * Requests that need an eviction are serialised, and those that fit bypass them. `reserve` runs while the space is still
    * free.
    */
-  async admit(request: QuotaRequest, take: () => void): Promise<void> {
+  async admit(request: QuotaRequest, reserve: () => void): Promise<void> {
     const tryToTake = (): void => {
       const hasRoom = request.size <= this.remainingBytes;
       this.#lacking = hasRoom ? 0 : Math.max(1, request.size);
-      if (hasRoom) take();
+      if (hasRoom) reserve();
     };
     // No eviction helps a file that exceeds the whole quota.
     if (request.size <= this.remainingBytes || request.size > this.#limit()) {

@@ -33,7 +33,7 @@ export class DownloadQueue {
   /** Sizes of the files that the quota has admitted but that are not in the blob store yet. */
   readonly #admitted = new Map<string, number>();
   /** Files that were missing at startup and are not being downloaded yet, newest last. */
-  #late: string[] = [];
+  #backlog: string[] = [];
   #finding: Timer | null = null;
   #isClosed = false;
 
@@ -58,8 +58,8 @@ export class DownloadQueue {
       if (preference !== undefined) this.fetch(digest);
       else if (file.isAutoDownload) late.push([digest, file.usedAt]);
     }
-    this.#late = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
-    this.#fetchLate();
+    this.#backlog = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
+    this.#fetchBacklog();
   }
 
   close(): void {
@@ -107,11 +107,11 @@ export class DownloadQueue {
   }
 
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
-  #fetchLate(): void {
+  #fetchBacklog(): void {
     const { exchange, quota, preferences } = this.#options;
     const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
     let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.remainingBytes);
-    for (let next = this.#late.at(-1); next !== undefined; next = this.#late.at(-1)) {
+    for (let next = this.#backlog.at(-1); next !== undefined; next = this.#backlog.at(-1)) {
       const bytes = this.costOf(next);
       // Skip a file that does not fit: older ones may be smaller.
       if (bytes <= quota.remainingBytes && preferences.of(next) === undefined) {
@@ -119,7 +119,7 @@ export class DownloadQueue {
         rest -= bytes;
         this.fetch(next);
       }
-      this.#late.pop();
+      this.#backlog.pop();
     }
   }
 
@@ -196,7 +196,7 @@ export class DownloadQueue {
     const { exchange } = this.#options;
     // This user may have sent the same file meanwhile.
     for (const digest of exchange.wanted) if (this.#isHere(digest)) this.progress(digest);
-    this.#fetchLate();
+    this.#fetchBacklog();
     const turn = exchange.nextFindRound();
     for (const digest of turn) void this.#findIfRoom(digest);
     if (turn.length > 0 || this.#finding === null) return;

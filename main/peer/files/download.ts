@@ -170,7 +170,8 @@ export class Download {
   }
 
   /**
-   * Starts the manifest or a chunk with this source: preferably an unrequested one, else one that is slow elsewhere.
+   * Begins the next request to this source: the manifest if it is missing, else a chunk that no source is asked for, else
+   * one that another source is slow to send. Null if there is none.
    */
   #next(source: Source): ChunkRequest | null {
     const parts = [...this.#sources.values()].flatMap((one) => one.parts);
@@ -228,8 +229,8 @@ export class Download {
     const source = this.#sources.get(from);
     const part = source?.parts.find((one) => one.piece === piece);
     if (source === undefined || part === undefined) return;
-    const endsList = piece === MANIFEST_INDEX && at + bytes.length < part.asked;
-    if (bytes.length === 0 && !(endsList && at > 0)) {
+    const endsManifest = piece === MANIFEST_INDEX && at + bytes.length < part.asked;
+    if (bytes.length === 0 && !(endsManifest && at > 0)) {
       this.dropSource(from);
       return;
     }
@@ -239,13 +240,13 @@ export class Download {
     part.bytes.set(bytes, at);
     part.arrived += bytes.length;
     this.#connections.adjustInFlight(from, -bytes.length);
-    if (endsList || part.arrived === part.bytes.length) await this.#store(from, part);
+    if (endsManifest || part.arrived === part.bytes.length) await this.#store(from, part);
   }
 
   async #store(from: PeerId, part: ChunkRequest): Promise<void> {
     const stored =
       part.piece === MANIFEST_INDEX
-        ? await this.#storeList(part.bytes.subarray(0, part.arrived))
+        ? await this.#storeManifest(part.bytes.subarray(0, part.arrived))
         : await this.#blobs.put(this.digest, part.piece, part.bytes);
     this.#endPart(stored === 'stored' ? null : from, part.piece);
     switch (stored) {
@@ -253,7 +254,8 @@ export class Download {
         if (part.bytes.length === FILE_CHUNK_BYTES) this.#memory.push(part.bytes);
         return;
       case 'wrong':
-        // No ban for a manifest: it may be correct, and all sizes claimed so far wrong.
+        // The source is not banned for a manifest that fails: the manifest may be correct, and every size that the records
+        // claim wrong.
         if (part.piece !== MANIFEST_INDEX) this.#banned.add(from);
         this.dropSource(from);
         return;
@@ -264,7 +266,7 @@ export class Download {
   }
 
   /** Determines the file's true size: the digest matches only one of the claimed sizes. */
-  async #storeList(list: Uint8Array): Promise<BlobWriteResult> {
+  async #storeManifest(list: Uint8Array): Promise<BlobWriteResult> {
     for (const size of this.#file.sizesToFetch) {
       if (fileChunkCount(size) * DIGEST_BYTES !== list.length) continue;
       const stored = await this.#blobs.begin(this.digest, size, list);

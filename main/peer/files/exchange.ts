@@ -54,7 +54,7 @@ export class FileExchange {
   readonly #replicas = new ReplicaCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new DownloadFlowControl({
     ping: async (peer) => (await this.#options.connections()?.ping(peer)) ?? null,
-    ask: () => this.#ask(),
+    ask: () => this.#fillWindows(),
   });
 
   constructor(options: FileExchangeOptions) {
@@ -120,12 +120,12 @@ export class FileExchange {
     download.end();
     this.#downloads.delete(digest);
     this.#withSources = this.#withSources.filter((one) => one !== download);
-    this.#ask();
+    this.#fillWindows();
     return true;
   }
 
   /** Gives the free windows to the downloads, smallest first. */
-  #ask(): void {
+  #fillWindows(): void {
     for (const download of this.#withSources) download.fillWindows();
   }
 
@@ -142,7 +142,7 @@ export class FileExchange {
   /** Drops timed-out sources, and returns the digests for the next round of FINDs, round-robin. */
   nextFindRound(): readonly string[] {
     for (const download of this.#downloads.values()) download.dropTimedOutSources();
-    this.#ask();
+    this.#fillWindows();
     const turn = [...this.#downloads].slice(0, FINDS_AT_ONCE);
     for (const [digest, download] of turn) {
       this.#downloads.delete(digest);
@@ -201,7 +201,7 @@ export class FileExchange {
           this.#offers.answer(from, frame.digest);
         return true;
       case 'have':
-        this.#hear(from, frame.digest, frame.pieces);
+        this.#onHave(from, frame.digest, frame.pieces);
         return true;
       case 'want':
         if (this.#options.known(frame.digest) === undefined) return true;
@@ -213,7 +213,7 @@ export class FileExchange {
     }
   }
 
-  #hear(from: PeerId, digest: string, pieces: Uint8Array): void {
+  #onHave(from: PeerId, digest: string, pieces: Uint8Array): void {
     const { changed, heard, known, blobs } = this.#options;
     const file = known(digest);
     if (file === undefined) return;
@@ -240,6 +240,6 @@ export class FileExchange {
     if (download === undefined) return;
     const failure = await download.onPart(from, part).then(() => null, String);
     this.#options.stored(digest, failure);
-    this.#ask();
+    this.#fillWindows();
   }
 }

@@ -58,7 +58,7 @@ export class FileIndex {
     return this.#sent;
   }
 
-  /** The messages that have left {@link sent} in this run. */
+  /** The messages whose attachments were deleted since the peer started. */
   get deleted(): ReadonlySet<MessageId> {
     return this.#deleted;
   }
@@ -93,8 +93,8 @@ export class FileIndex {
   }
 
   /**
-   * Adds these pictures, which download automatically at any age. Returns the earlier records that are not among them:
-   * the caller must {@link remove} those.
+   * Indexes the current pictures of the group and its members, which download automatically at any age. Returns the id and
+   * author of each picture record that they replace: the caller must {@link remove} those.
    */
   replacePictures(pictures: readonly PictureRecord[]): readonly (readonly [MessageId, PeerKey])[] {
     const kept = new Set(pictures.map(({ message }) => message));
@@ -123,7 +123,7 @@ export class FileIndex {
     return { digest, known };
   }
 
-  /** The cheap half of the decision: age and size. */
+  /** Checks only age and size. {@link enableAutoDownload} makes the expensive check of the signature. */
   qualifiesForAutoDownload({ message, size }: IndexedRecord): boolean {
     return (
       this.#keepsAll ||

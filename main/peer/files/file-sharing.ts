@@ -44,7 +44,10 @@ const PLAYED = '.heard';
 const REPAIRS_MAX = 3;
 /** Stored records processed before yielding to the event loop. */
 const RECORDS_AT_ONCE = 256;
-/** During the load, frames are dropped beyond this backlog, as are frames longer than a FIND. Peers retry. */
+/**
+ * Until the stored records are loaded, incoming frames are queued. A frame is dropped if the queue has this length, or if it
+ * is longer than a FIND; its sender retries.
+ */
 const BACKLOG_MAX = 10_000;
 const FIND_BYTES = 33;
 
@@ -59,7 +62,7 @@ export interface FileSharingDeps {
   readonly isSigned: IsSigned;
   /** A learner may serve a file, but never counts as a copy: its storage can vanish. By default no peer is one. */
   readonly isLearner?: (key: PeerKey) => boolean;
-  /** A copy on another device of the user is no delivery. By default the user has none. */
+  /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. By default none does. */
   readonly isOwnDevice?: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
@@ -131,8 +134,8 @@ export class FileSharing implements QuotaTenant {
         if (record !== null && this.#index.qualifiesForAutoDownload(record)) recent.push(record);
       });
     }
-    // A failed or closed log store looks like the end of the log, and the blob store would remove all unreferenced
-    // files.
+    // The reads also end early if the log store has failed or closed. The index is then incomplete, and opening the blob
+    // store would remove every file that it lacks.
     await yieldToEventLoop();
     if (this.#isOver) return;
     this.#index.replacePictures(this.#pictures);
@@ -349,7 +352,10 @@ export class FileSharing implements QuotaTenant {
     return all.filter(({ digest }) => !this.#pictures.some((one) => one.digest === digest));
   }
 
-  /** An incomplete file can be evicted without other replicas, unless the user requested it. */
+  /**
+   * Whether the file may be evicted. A complete file needs enough replicas on other peers. An incomplete one needs none, but
+   * must be an automatic download, not one that the user requested.
+   */
   async isKept(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
     if (known === undefined || !this.#isHere(digest)) return known?.isAutoDownload === true;
@@ -359,7 +365,7 @@ export class FileSharing implements QuotaTenant {
     );
   }
 
-  /** Connected peers whose claim to hold a file is trusted. Any holder of an invite link could connect and make one. */
+  /** The connected peers whose claim to hold a file is trusted. Not all are: anyone with an invite link can connect and claim that. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
     return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
       ([, key]) => this.#deps.isTrusted(key) && !this.#isLearner(key),

@@ -11,14 +11,14 @@ const UNDELIVERED = '.undelivered';
 export class HolderRegistry {
   readonly #files: MarkerFiles;
   /** Per file, each member's latest report of whether it has a complete copy. */
-  readonly #heard = new Map<string, Map<PeerKey, boolean>>();
+  readonly #reports = new Map<string, Map<PeerKey, boolean>>();
   readonly #undelivered = new Set<string>();
 
   constructor(files: MarkerFiles) {
     this.#files = files;
     for (const name of files.names) {
       const [digest = '', key] = name.split(AT);
-      if (key !== undefined) this.#heardOf(digest).set(key, true);
+      if (key !== undefined) this.#reportsOf(digest).set(key, true);
       else if (name.endsWith(UNDELIVERED))
         this.#undelivered.add(name.slice(0, -UNDELIVERED.length));
     }
@@ -31,9 +31,9 @@ export class HolderRegistry {
 
   /** Senders count as holders unless they report otherwise, because the quota never evicts their copies. */
   of(digest: string, senders: Iterable<PeerKey>): readonly PeerKey[] {
-    const heard = this.#heard.get(digest);
-    const all = new Set([...senders, ...(heard?.keys() ?? [])]);
-    return [...all].filter((key) => heard?.get(key) !== false);
+    const reports = this.#reports.get(digest);
+    const all = new Set([...senders, ...(reports?.keys() ?? [])]);
+    return [...all].filter((key) => reports?.get(key) !== false);
   }
 
   /** Called before this user sends a file that is new to the group. */
@@ -53,9 +53,9 @@ export class HolderRegistry {
    * Records whether a member has a complete copy. `isOwn`: this user sent the file. Returns whether anything changed.
    */
   note(digest: string, key: PeerKey, hasAll: boolean, isOwn: boolean): boolean {
-    const heard = this.#heardOf(digest);
-    const before = heard.get(key);
-    heard.set(key, hasAll);
+    const reports = this.#reportsOf(digest);
+    const before = reports.get(key);
+    reports.set(key, hasAll);
     if (before === hasAll) return false;
     const name = digest + AT + key;
     if (hasAll && isOwn) this.#files.change([], name);
@@ -67,13 +67,13 @@ export class HolderRegistry {
   forget(digest: string): void {
     const names = this.of(digest, []).map((key) => digest + AT + key);
     if (this.#undelivered.delete(digest)) names.push(digest + UNDELIVERED);
-    this.#heard.delete(digest);
+    this.#reports.delete(digest);
     if (names.length > 0) this.#files.change(names, null);
   }
 
-  #heardOf(digest: string): Map<PeerKey, boolean> {
-    const heard = this.#heard.get(digest) ?? new Map<PeerKey, boolean>();
-    this.#heard.set(digest, heard);
-    return heard;
+  #reportsOf(digest: string): Map<PeerKey, boolean> {
+    const reports = this.#reports.get(digest) ?? new Map<PeerKey, boolean>();
+    this.#reports.set(digest, reports);
+    return reports;
   }
 }

@@ -20,9 +20,9 @@ export class KnownFile {
   sentAt = 0;
   /** When the file was last used or sent, milliseconds since 1970. */
   usedAt = 0;
-  /** When the user last viewed or requested it in this run. */
+  /** When the user last viewed or requested the file since the peer started, milliseconds since 1970; 0 if never. */
   lookedAt = 0;
-  /** The last use in earlier runs has been read from disk. */
+  /** `usedAt` includes the time of last use that the blob store persisted before this start. */
   hasStoredUse = false;
   /** The local copy failed verification, and has not been repaired yet. */
   isDamaged = false;
@@ -66,7 +66,8 @@ export class KnownFile {
   }
 
   /**
-   * The sizes that a download may accept now. A false small claim must not get a large file downloaded automatically.
+   * The sizes that a download may accept now. An automatic download accepts only those of the records that qualify for one,
+   * so that a record with a false small size cannot trigger the download of a large file.
    */
   get sizesToFetch(): readonly number[] {
     return this.isAutoDownload

@@ -11,9 +11,9 @@ import type { BlobStore } from './blob-store.ts';
 
 /** Interval between interim HAVEs. */
 const PROGRESS_MS = 250;
-/** How long the verification of a larger file is cached, provided that the file is unmodified. */
+/** A successful verification is cached for `VALID_MS`, if the file has at least `CACHED_CHUNKS_MIN` chunks and stays unmodified. */
 const VALID_MS = 3_600_000;
-const CACHED_PIECES_MIN = 4;
+const CACHED_CHUNKS_MIN = 4;
 
 interface Check {
   readonly version: string;
@@ -62,7 +62,7 @@ export class FindResponder {
 
   async #answerChecked(requesters: Set<PeerId>, digest: string, count: number): Promise<void> {
     this.#requesters.set(digest, requesters);
-    const version = count < CACHED_PIECES_MIN ? null : await this.#blobs.versionOf(digest);
+    const version = count < CACHED_CHUNKS_MIN ? null : await this.#blobs.versionOf(digest);
     const last = this.#passed.get(digest);
     let passed = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {

@@ -5,7 +5,7 @@ import type { PeerId } from '../../../shared/model.ts';
 /** A peer that has the file replies or reports progress within this time. A peer without it stays silent. */
 const ANSWER_MS = 2_000;
 
-interface Question {
+interface ReplicaQuery {
   /** The highest chunk count that each queried peer has reported. */
   readonly asked: Map<PeerId, number>;
   readonly owners: Set<PeerId>;
@@ -16,7 +16,7 @@ interface Question {
 
 export class ReplicaCheck {
   readonly #find: (digest: string, to: PeerId) => void;
-  readonly #questions = new Map<string, Set<Question>>();
+  readonly #questions = new Map<string, Set<ReplicaQuery>>();
 
   /** `find` sends FIND to one peer. */
   constructor(find: (digest: string, to: PeerId) => void) {

@@ -72,7 +72,7 @@ export class LogDatabase {
   #lastSeq: number;
   /** Null until the group is known. */
   #eraser: Eraser | null = null;
-  #hasTraces = false;
+  #hasErasedDataInWal = false;
 
   private constructor(file: LogFile, folder: string) {
     const { db } = file;
@@ -201,7 +201,7 @@ export class LogDatabase {
 
   /** Erased data is still readable in the WAL, until the next {@link checkpoint}. */
   get hasErasedDataInWal(): boolean {
-    return this.#hasTraces;
+    return this.#hasErasedDataInWal;
   }
 
   /** Runs `work` in one atomic transaction, which is durable when this returns null. */
@@ -330,14 +330,15 @@ export class LogDatabase {
   }
 
   /**
-   * Checkpoints the WAL. The identity of the peer and its group must not depend on the WAL file, which is often created
-   * and deleted. Does nothing while the database is pinned.
+   * Checkpoints and truncates the WAL, which purges erased data from it. Also call it after storing the identity of the peer
+   * or its group, which must not depend on the WAL file: that file is often created and deleted. Does nothing while the
+   * database is pinned.
    */
   checkpoint(): PeerError | null {
     try {
       if (this.#checkpointer.isPaused) return null;
       this.#checkpointer.truncate();
-      this.#hasTraces = false;
+      this.#hasErasedDataInWal = false;
       return null;
     } catch (error) {
       return storageError(error, this.#folder);
@@ -368,13 +369,14 @@ export class LogDatabase {
     for (const message of messages) this.#deleteIfAsked(packed, message);
   }
 
-  #deleteIfAsked(packed: Uint8Array, place: MessageSpan | EntrySpan): void {
-    if (place[3] === 0 || packed[bodyAt(place)] !== DELETION) return;
-    this.#delete(packed, place);
+  #deleteIfAsked(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
+    if (span[3] === 0 || packed[bodyAt(span)] !== DELETION) return;
+    this.#delete(packed, span);
   }
 
-  #delete(packed: Uint8Array, place: MessageSpan | EntrySpan): void {
-    if (this.#eraser?.applyDeletion(unpackMessage(packed, place)) === true) this.#hasTraces = true;
+  #delete(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
+    if (this.#eraser?.applyDeletion(unpackMessage(packed, span)) === true)
+      this.#hasErasedDataInWal = true;
   }
 
   #cut(after: number): void {

@@ -122,7 +122,7 @@ export function checkRecent(db: SqlDatabase): string | null {
  * every hash must follow from the previous one.
  */
 export function checkChain(db: SqlDatabase, from: number, to: number): string | null {
-  const before = placeBefore(db, from);
+  const before = chainStateBefore(db, from);
   if (before === null) return `entry ${from - 1} is missing`;
   let { hash, number, leader } = before;
   let seq = from - 1;
@@ -171,7 +171,7 @@ function checkIndexes(db: SqlDatabase, from: number, to: number): string | null 
   return lost === undefined ? null : `entry ${lost} is missing in an index`;
 }
 
-function placeBefore(
+function chainStateBefore(
   db: SqlDatabase,
   seq: number,
 ): { hash: Uint8Array; number: number; leader: number } | null {
@@ -216,11 +216,11 @@ export class BackgroundCheck {
   #to: number;
   #left: number;
 
-  /** `place`: the starting point, from 0 (the newest entry) to just below 1 (the oldest). */
-  constructor(log: CheckedLog, place = 0) {
+  /** `start`: where the check begins, as a fraction of its range, from 0 (the newest entry) to just below 1 (the oldest). */
+  constructor(log: CheckedLog, start = 0) {
     this.#log = log;
     this.#end = log.lastSeq - CHECKED_AT_OPENING;
-    this.#to = this.#end - Math.floor(place * this.#end);
+    this.#to = this.#end - Math.floor(start * this.#end);
     this.#left = this.#end;
   }
 

@@ -33,7 +33,7 @@ export interface FolderMetadata {
   readonly host: string;
   /** The port that was bound last. */
   readonly port: number;
-  /** The peer is also reachable through the public network. */
+  /** Whether the peer uses HyperDHT, which makes it reachable from other networks. */
   readonly anywhere: boolean;
   /** Milliseconds since 1970. */
   readonly createdAt: number;
@@ -64,9 +64,9 @@ export interface EntryRange {
   readonly from: Seq;
   readonly to: Seq;
   /**
-   * Filter: voter sets, control records (shared/record/record.ts), records with a file, notes, one author's edits, link
-   * previews and added options, or a single message. Without it, all entries. `lists-and-changes` are all lists, edits,
-   * added options and authors' moves; they are read rarely, and have no index.
+   * Selects entries; without it, all are read. `control-records` are defined in shared/record/record.ts, and `files` are the
+   * records with a file. `editsBy` selects one author's additions: edits, link previews, list options and reduced pictures.
+   * `lists-and-changes` selects all lists, edits, added options and authors' moves; it is used rarely, and has no index.
    */
   readonly only?:
     | 'voters'
@@ -115,7 +115,10 @@ export interface LogStore {
   readonly saveFork: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
-  /** Queues the erasure of a deletion's target, without storing the deletion: it is for one that is detached, or by another device. */
+  /**
+   * Queues the erasure of a deletion's target, without storing the deletion itself. For a deletion that is detached, or that
+   * another device of the target's author has written.
+   */
   readonly erase: (deletion: Message) => void;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;

@@ -11,11 +11,9 @@ import { type PackedSpan, endOf, FIXED_BYTES } from './write-codec.ts';
 /** Rows per INSERT; larger batches are no faster. */
 const ROWS_AT_ONCE = 32;
 
-/**
- * SQL for `length` bytes at offset `behind` from the start of a message. `column1` to `column4` hold its `MessageSpan`.
- */
-function packedBytes(behind: string | number, length: string | number): string {
-  return `substr(@bytes, column1 - @before + ${behind}, ${length})`;
+/** SQL for `length` bytes at `offset` from the start of a packed message. `column1` to `column4` hold its `MessageSpan`. */
+function packedBytes(offset: string | number, length: string | number): string {
+  return `substr(@bytes, column1 - @before + ${offset}, ${length})`;
 }
 
 /** The columns of a message, in SQL. */
@@ -37,14 +35,14 @@ export function placeholders(columns: number, rows: number): string {
 }
 
 /** A rejected row leaves the earlier rows in the table, so the caller must roll back its transaction. */
-export class PackedInsert<Place extends PackedSpan> {
+export class PackedInsert<Span extends PackedSpan> {
   readonly #one: SqlStatement;
   readonly #many: SqlStatement;
 
   /** `columns`: the SQL expression for each column, over the `width` numbers of a span. */
   constructor(
     db: SqlDatabase,
-    into: { table: string; width: Place['length']; columns: Readonly<Record<string, string>> },
+    into: { table: string; width: Span['length']; columns: Readonly<Record<string, string>> },
   ) {
     const { columns, table, width } = into;
     const insert = (rows: number): SqlStatement =>
@@ -56,15 +54,15 @@ export class PackedInsert<Place extends PackedSpan> {
     this.#many = insert(ROWS_AT_ONCE);
   }
 
-  /** `places` must be in ascending order of offset. */
-  run(packed: Uint8Array, places: readonly Place[]): void {
-    for (let at = 0; at < places.length;) {
-      const count = places.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
-      const from = Math.max(0, (places[at] as Place)[0] - HASH_BYTES);
-      const bytes = packed.subarray(from, endOf(places[at + count - 1] as Place));
+  /** `spans` must be in ascending order of offset. */
+  run(packed: Uint8Array, spans: readonly Span[]): void {
+    for (let at = 0; at < spans.length;) {
+      const count = spans.length - at >= ROWS_AT_ONCE ? ROWS_AT_ONCE : 1;
+      const from = Math.max(0, (spans[at] as Span)[0] - HASH_BYTES);
+      const bytes = packed.subarray(from, endOf(spans[at + count - 1] as Span));
       const numbers: number[] = [];
       for (const end = at + count; at < end; at++) {
-        for (const number of places[at] as Place) numbers.push(number);
+        for (const number of spans[at] as Span) numbers.push(number);
       }
       // SQL counts bytes from 1.
       (count === 1 ? this.#one : this.#many).run(...numbers, { bytes, before: from - 1 });

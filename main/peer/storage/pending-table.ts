@@ -11,12 +11,12 @@ import { messageOfRow, type MessageColumns } from './stored-state.ts';
 import { crcOfMessage, endOf, type EntrySpan, type MessageSpan } from './write-codec.ts';
 import { MESSAGE } from './log-row.ts';
 
-type PendingPlace = [...message: MessageSpan, ord: number, crc: number];
+type PendingSpan = [...message: MessageSpan, ord: number, crc: number];
 
 /** Runs inside the transactions of `LogDatabase`. It must not be used after one has failed. */
 export class PendingTable {
-  readonly #places = new Map<string, number>();
-  readonly #insert: PackedInsert<PendingPlace>;
+  readonly #ordById = new Map<string, number>();
+  readonly #insert: PackedInsert<PendingSpan>;
   readonly #removeRange: SqlStatement;
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
@@ -35,13 +35,13 @@ export class PendingTable {
       number,
       Uint8Array,
     ][];
-    for (const [ord, id] of rows) this.#places.set(keyOf(id), ord);
+    for (const [ord, id] of rows) this.#ordById.set(keyOf(id), ord);
     this.#first = rows[0]?.[0] ?? 1;
     this.#next = (rows.at(-1)?.[0] ?? 0) + 1;
   }
 
   get size(): number {
-    return this.#places.size;
+    return this.#ordById.size;
   }
 
   /**
@@ -52,11 +52,11 @@ export class PendingTable {
     if (at === 'front') this.#first -= messages.length;
     let ord = at === 'front' ? this.#first : this.#next;
     if (at === 'back') this.#next += messages.length;
-    const fresh: PendingPlace[] = [];
+    const fresh: PendingSpan[] = [];
     for (const message of messages) {
       const key = keyOf(packed, message[0]);
-      if (!this.#places.has(key)) {
-        this.#places.set(key, ord);
+      if (!this.#ordById.has(key)) {
+        this.#ordById.set(key, ord);
         const crc = runtime.crc32(packed.subarray(message[0], endOf(message)));
         fresh.push([message[0], message[1], message[2], message[3], ord, crc]);
       }
@@ -67,7 +67,7 @@ export class PendingTable {
 
   /** Replaces the body of a message, if the message is present and `change` returns a body. */
   replaceBody(id: Uint8Array, change: (message: Message) => Uint8Array | null): void {
-    const ord = this.#places.get(keyOf(id));
+    const ord = this.#ordById.get(keyOf(id));
     if (ord === undefined) return;
     const message = messageOfRow(this.#find.get(ord) as MessageColumns);
     const body = change(message);
@@ -81,9 +81,9 @@ export class PendingTable {
     for (const entry of entries) {
       if (entry[7] !== MESSAGE) continue;
       const key = keyOf(packed, entry[0]);
-      const ord = this.#places.get(key);
+      const ord = this.#ordById.get(key);
       if (ord === undefined) continue;
-      this.#places.delete(key);
+      this.#ordById.delete(key);
       if (ord !== to + 1 || to < from) {
         if (to >= from) this.#removeRange.run(from, to);
         from = ord;

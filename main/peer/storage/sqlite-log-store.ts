@@ -29,7 +29,7 @@ const LAZY_MS = 50;
 
 const NOTHING = new Uint8Array(0);
 
-/** The database file holds every write from before the pin, and does not change until it is released. */
+/** Freezes the database file for a backup: it holds every write from before the pin, and does not change until the pin is released. */
 export interface Pin {
   /** Resolves to false if the store closed or failed first: the file may then have changed. */
   readonly release: () => Promise<boolean>;

@@ -18,7 +18,10 @@ const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Delay from opening to the background check, milliseconds, so that the conversation is on screen first. */
 const CHECK_AFTER_MS = 2_000;
-/** Pause between two steps of the check, milliseconds. It runs just when the user begins to scroll. */
+/**
+ * Pause between two steps of the check, milliseconds. The check coincides with the user's first scrolling, and must leave it
+ * CPU time.
+ */
 const CHECK_PAUSE_MS = 50;
 /**
  * After this many steps (20,000 entries) the check pauses for five minutes, so that a long log does not keep the CPU
@@ -31,7 +34,7 @@ const CHECK_REST_MS = 300_000;
  * Erased data is purged from the WAL within this time, milliseconds. Purging at every write would cost one checkpoint
  * per deletion in a flood of them.
  */
-const TRACES_MS = 500;
+const WAL_PURGE_MS = 500;
 
 const NOTHING = new Uint8Array(0);
 
@@ -97,7 +100,7 @@ export class StorageServer {
   readonly #folder: string;
   readonly #reply: (message: StorageReply) => void;
   #checkTimer: Timer | null = null;
-  #tracesTimer: Timer | null = null;
+  #purgeTimer: Timer | null = null;
   #failed = false;
 
   constructor(db: LogDatabase, folder: string, reply: (message: StorageReply) => void) {
@@ -137,7 +140,7 @@ export class StorageServer {
     }
     if (!closes) {
       if (this.#db.hasErasedDataInWal)
-        this.#tracesTimer ??= setTimeout(() => this.#checkpoint(), TRACES_MS);
+        this.#purgeTimer ??= setTimeout(() => this.#checkpoint(), WAL_PURGE_MS);
       return 'open';
     }
     this.#close();
@@ -204,8 +207,8 @@ export class StorageServer {
   }
 
   #checkpoint(): void {
-    if (this.#tracesTimer !== null) clearTimeout(this.#tracesTimer);
-    this.#tracesTimer = null;
+    if (this.#purgeTimer !== null) clearTimeout(this.#purgeTimer);
+    this.#purgeTimer = null;
     const error = this.#failed ? null : this.#db.checkpoint();
     if (error !== null) this.#fail(error);
   }
@@ -218,7 +221,7 @@ export class StorageServer {
 
   #close(): void {
     if (this.#checkTimer !== null) clearTimeout(this.#checkTimer);
-    if (this.#tracesTimer !== null) clearTimeout(this.#tracesTimer);
+    if (this.#purgeTimer !== null) clearTimeout(this.#purgeTimer);
     this.#db.close();
   }
 }

@@ -51,7 +51,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
       commitIndex: state.mark,
       tail: packFrom(db, first),
       tailPrev: placeBefore(db, first, group),
-      lists: lastLists(db),
+      lists: lastVoterSets(db),
       pending: loadPending(db),
       lastOwn: state.last_own === null ? null : uuid(state.last_own),
       known: loadKnown(db),
@@ -118,7 +118,7 @@ function placeBefore(
   return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plain(hash) };
 }
 
-function lastLists(db: SqlDatabase): VoterSet[] {
+function lastVoterSets(db: SqlDatabase): VoterSet[] {
   const rows = db
     .prepare('SELECT seq, body FROM log WHERE kind = 1 ORDER BY seq DESC LIMIT 2')
     .raw()

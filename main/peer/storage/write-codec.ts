@@ -48,16 +48,16 @@ export type PackedSpan = Readonly<[...MessageSpan, ...number[]]>;
 /** Bytes of a packed message without `after` and body. */
 export const FIXED_BYTES = UUID_BYTES + 1 + KEY_BYTES + 8 + 4;
 
-export function bodyAt(place: PackedSpan): number {
-  return place[0] + place[1] + FIXED_BYTES;
+export function bodyAt(span: PackedSpan): number {
+  return span[0] + span[1] + FIXED_BYTES;
 }
 
-export function endOf(place: PackedSpan): number {
-  return bodyAt(place) + place[3];
+export function endOf(span: PackedSpan): number {
+  return bodyAt(span) + span[3];
 }
 
-export function unpackMessage(packed: Uint8Array, place: PackedSpan): Message {
-  return readContent(new ByteReader(packed.subarray(place[0], endOf(place))));
+export function unpackMessage(packed: Uint8Array, span: PackedSpan): Message {
+  return readContent(new ByteReader(packed.subarray(span[0], endOf(span))));
 }
 
 /** Receives unpacked operations in order. */

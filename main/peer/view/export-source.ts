@@ -49,8 +49,8 @@ export interface ExportSource {
 }
 
 /**
- * Adds the messages that are not final, which must be in the order in which they are shown. Pending deletions and hidings also
- * apply to the final rows; other changes of those wait until they are final.
+ * Adds the pending messages, which must be in display order. Pending deletions and hidings also apply to final rows; other
+ * pending changes to final rows are left out.
  */
 export function withPending(
   source: ExportSource,

@@ -32,7 +32,7 @@ export class HiddenTable {
     }
   }
 
-  /** Hides the rows after `place` whose hiding preceded them. */
+  /** Hides those of the rows after `place` whose hiding record came before them in the log. */
   applyAfter(place: Place): void {
     this.#run.apply.run(place);
   }

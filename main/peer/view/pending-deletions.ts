@@ -1,6 +1,6 @@
 /**
- * Deletions that the projector has received but not yet read in the log. Their targets may still arrive with their
- * text, because a chunk of the log can be in flight when the deletion arrives.
+ * Deletions that the projector has applied before they are final. They are remembered until it reads them in the log: a
+ * chunk of the log that was in flight when a deletion arrived may still contain its target's text.
  */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';

@@ -40,11 +40,11 @@ const INDEXED_AT_ONCE = 500;
 /** Signatures verified before yielding to the event loop; each takes 0.1 ms. */
 const VERIFIED_AT_ONCE = 64;
 
-/** After a query for rows, background work rests for this long, milliseconds: a window that scrolls needs the cores. */
+/** Background work pauses for this long after a query for rows, milliseconds, to leave the CPU to a window that is scrolling. */
 const REST_MS = 300;
 
 export interface ProjectorSource extends ViewSource {
-  /** Verify a text only when it is read, and keep the proofs of all others. For a host with slow signatures. */
+  /** Verify a text's signature only when its row is read, never in the background. For a host on which verification is slow. */
   readonly verifiesLazily?: boolean;
 }
 
@@ -63,11 +63,11 @@ export class Projector {
   readonly #handlers: ProjectorHandlers;
   /** The view on disk; null before opening and after closing. */
   #onDisk: ViewDatabase | null = null;
-  /** The newest messages, shown while the whole view is far behind. */
+  /** A view of only the newest messages, shown while the view on disk is far behind. */
   #inMemory: ViewDatabase | null = null;
   /** The commit index; null until it is known. */
   #commitIndex: Seq | null = null;
-  /** The commit index at the projector's start. When these entries became final is unknown. */
+  /** The commit index at the projector's start. For the entries up to it, the time at which they became final is unknown. */
   #commitIndexAtStart: Seq = Infinity;
   /** The view whose read request is in flight. */
   #reading: ViewDatabase | null = null;
@@ -141,7 +141,8 @@ export class Projector {
       const listNotices =
         view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, listNotices);
-      // If the log withheld entries that were final at the request, the next call of `final` retries.
+      // If the read returned no new entry although some were final at the request, don't read again at once: the next
+      // `commitTo` does.
       if (view.seq > before || view.seq >= this.#commitIndexAtRead) this.#advance();
     });
   }
@@ -182,27 +183,27 @@ export class Projector {
 
   /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
-    const [final, whole] = [this.#commitIndex, this.#onDisk];
-    if (final === null || whole === null || this.#reading !== null) return;
+    const [final, onDisk] = [this.#commitIndex, this.#onDisk];
+    if (final === null || onDisk === null || this.#reading !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
-    if (isFirst && final - whole.seq > LAG_THRESHOLD) {
+    if (isFirst && final - onDisk.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
     }
     const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
     const isFull = newest === null || newest.places >= LAG_THRESHOLD;
-    const next = !isFull && newest.seq < final ? newest : whole;
+    const next = !isFull && newest.seq < final ? newest : onDisk;
     const hasBacklog =
-      next === whole && (next.seq < final ? !isFull : whole.unindexed > INDEXED_AT_ONCE);
+      next === onDisk && (next.seq < final ? !isFull : onDisk.unindexed > INDEXED_AT_ONCE);
     if (this.#pause.isSet && hasBacklog && !isFirst) {
-      whole.commit();
+      onDisk.commit();
     } else if (next.seq < final || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
       this.#reading = next;
       this.#commitIndexAtRead = final;
       this.#handlers.requestEntries(Math.max(1, next.seq));
-    } else if (whole.index(INDEXED_AT_ONCE) || this.#verifySome(whole)) {
+    } else if (onDisk.index(INDEXED_AT_ONCE) || this.#verifySome(onDisk)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
       runtime.setImmediate(() => {
@@ -210,7 +211,7 @@ export class Projector {
         this.#runOrRebuild(() => this.#advance());
       });
     } else {
-      whole.commit();
+      onDisk.commit();
     }
   }
 

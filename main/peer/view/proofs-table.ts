@@ -10,7 +10,11 @@ import type { Place, Row } from '../../../shared/view/row.ts';
 import type { RecordVerifier } from '../record/verification.ts';
 import { AUTHOR, idBytes, idOf, keyBytes } from './stored-row.ts';
 
-/** `head` is the record up to its content. `after` is the id of the author's previous record, which is signed too. `signer` is null unless a linked device has signed for the row's author. */
+/**
+ * `head` is the part of the record before its content, which includes the signature. `after` is the id of the author's
+ * previous record, which the signature covers too. `signer` is the key of the linked device that signed for the row's
+ * author; null if the author's own key signed.
+ */
 export const PROOFS_LAYOUT = `
 CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, signer BLOB) STRICT;
 `;

@@ -25,7 +25,7 @@ import type { TopicsTable } from './topics-table.ts';
 
 const NO_PLACES: readonly Place[] = [];
 
-/** The entries after `after` became final on this computer at this time, milliseconds since 1970. */
+/** When entries became final on this computer: those with a seq above `after` did at the time `at`, milliseconds since 1970. */
 export interface CommitTiming {
   readonly after: Seq;
   readonly at: number;

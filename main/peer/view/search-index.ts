@@ -164,7 +164,7 @@ function wordsToIndex(record: TextRecord): [Place, string, string, string] {
   return [place, normalizeForSearch(all), authorToken(author), attachmentKindOf(things) ?? ''];
 }
 
-/** A token of one character, as most groups get, is in one prefix index less. */
+/** Base 36, so that the authors of most groups get one-character tokens, which the index of two-character prefixes omits. */
 function authorToken(number: number): string {
   return number.toString(36);
 }

@@ -54,7 +54,10 @@ export class UnreadRows {
 
 const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
 
-/** SQL for messages by others, except those that the user read while they were pending, or has answered. */
+/**
+ * SQL for messages by others, except those that the user read while they were pending, and those that precede a text that
+ * the user sent from another device (`UnreadQuery.answer`).
+ */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN} AND NOT ${isBy('@self')}
@@ -65,11 +68,11 @@ function othersIn(rows: string, condition: string): string {
 function prepare(db: SqlDatabase) {
   const first = (select: string) => db.prepare(`${select} ORDER BY place LIMIT @limit`).raw();
   const isNewInTopic = `coalesce(moved_at, seq) > coalesce(json_extract(@readIn, '$."' || topic || '"'), 0)`;
-  const isHeard = `(${REFERS} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
+  const passesMute = `(${REFERS} OR topic NOT IN (SELECT value FROM json_each(@muted)))`;
   const movedIn = 'topic = @topic AND moved_at > @readTo AND place >= @from AND place < @next';
   return {
     inAll: first(
-      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${isHeard})`),
+      othersIn('rows', `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${passesMute})`),
     ),
     inTopic: first(
       `${othersIn('rows INDEXED BY rows_moved', movedIn)}

@@ -40,7 +40,7 @@ export interface LogChunk {
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */
   readonly arrivals?: ArrivalContext;
-  /** Messages up to here are not new, so they don't count as skipped. */
+  /** Messages up to this seq are not new to the user, so `ViewChange.skipped` does not count them. */
   readonly readTo?: Seq;
 }
 
@@ -115,7 +115,7 @@ export interface ViewAnswers {
 }
 
 export type ViewQuery =
-  /** Rows from a place on. With a topic, here and below, places are positions within it. */
+  /** Rows from a place on. In every query that has a `topic`, places are positions within that topic. */
   | {
       readonly kind: 'rows';
       readonly from: Place;
@@ -137,7 +137,7 @@ export type ViewQuery =
   | { readonly kind: 'details'; readonly id: MessageId }
   | ({ readonly kind: 'search' } & ViewSearchQuery);
 
-/** See `search` in shared/ipc/contract.ts. */
+/** See `search` in shared/ipc/requests.ts. */
 export interface ViewSearchQuery {
   readonly query: string;
   /** Only rows before this place; null for all. */

@@ -41,10 +41,10 @@ const QUESTIONS_A_SECOND = { fromOne: 10, fromAll: 40 };
  */
 const FIRST_MS = 100;
 /**
- * Datagrams get lost, so queries and announcements are repeated: after the first delay, which then triples up to the
- * second.
+ * Datagrams get lost, so queries and announcements are repeated with exponential backoff: the delay starts at `REPEAT_MS`,
+ * and triples up to `REPEAT_MS_MAX`.
  */
-const [AGAIN_MS, AGAIN_MS_MAX] = [1_000, 3_600_000];
+const [REPEAT_MS, REPEAT_MS_MAX] = [1_000, 3_600_000];
 
 interface MdnsDiscoveryOptions {
   readonly log: Logger;
@@ -64,7 +64,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   /** Closes the join-request listener of each announced group. */
   readonly #listeners = new Map<string, () => Promise<void>>();
   /** The groups that other hosts announce. */
-  readonly #heard = new Map<string, VisibleGroup & { readonly at: number }>();
+  readonly #discovered = new Map<string, VisibleGroup & { readonly at: number }>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -90,13 +90,13 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   groups(): readonly VisibleGroup[] {
     const now = performance.now();
-    return [...this.#heard.values()]
+    return [...this.#discovered.values()]
       .filter(({ at }) => now - at <= VISIBLE_MS_MAX)
       .map(({ id, name, place }) => ({ id, name, place }));
   }
 
   forget(id: string): void {
-    this.#heard.delete(id);
+    this.#discovered.delete(id);
   }
 
   async show(
@@ -140,7 +140,7 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   /** The socket has opened or the network has changed: discovery starts afresh. */
   #restart(): void {
-    this.#heard.clear();
+    this.#discovered.clear();
     this.#members.moved();
     this.#options.changed();
     this.#scheduleQuery();
@@ -156,7 +156,7 @@ export class MdnsDiscovery implements LocalDiscovery {
       );
       for (const group of this.#shown.values())
         this.#socket.send(() => encodeDiscoveryMessage(group));
-      this.#scheduleQuery(Math.min(Math.max(3 * waitMs, AGAIN_MS), AGAIN_MS_MAX));
+      this.#scheduleQuery(Math.min(Math.max(3 * waitMs, REPEAT_MS), REPEAT_MS_MAX));
     }, waitMs);
   }
 
@@ -172,7 +172,7 @@ export class MdnsDiscovery implements LocalDiscovery {
         this.#onAnnouncement(message, from);
         break;
       case 'goodbye':
-        if (this.#heard.delete(message.id)) this.#options.changed();
+        if (this.#discovered.delete(message.id)) this.#options.changed();
         break;
     }
   }
@@ -192,13 +192,13 @@ export class MdnsDiscovery implements LocalDiscovery {
   #onAnnouncement({ id, name, port }: GroupAnnouncement, host: string): void {
     if (this.#shown.has(id)) return;
     const now = performance.now();
-    for (const [each, { at }] of this.#heard) {
-      if (now - at > VISIBLE_MS_MAX) this.#heard.delete(each);
+    for (const [each, { at }] of this.#discovered) {
+      if (now - at > VISIBLE_MS_MAX) this.#discovered.delete(each);
     }
-    const others = [...this.#heard.values()].filter((group) => group.id !== id);
+    const others = [...this.#discovered.values()].filter((group) => group.id !== id);
     const fromThere = others.filter(({ place }) => place.host === host);
     if (others.length >= GROUPS_MAX || fromThere.length >= GROUPS_MAX_FROM_ONE) return;
-    this.#heard.set(id, { id, name, place: { host, port }, at: now });
+    this.#discovered.set(id, { id, name, place: { host, port }, at: now });
     this.#options.changed();
   }
 }

@@ -58,32 +58,38 @@ export type DiscoveryMessage =
   /** The group with this id is not visible any more. */
   | { readonly kind: 'goodbye'; readonly id: string };
 
-export function encodeDiscoveryMessage(word: DiscoveryMessage): Uint8Array {
-  if (word.kind !== 'question')
-    return encodeDnsMessage({ questions: [], records: recordsOf(word) });
+export function encodeDiscoveryMessage(discoveryMessage: DiscoveryMessage): Uint8Array {
+  if (discoveryMessage.kind !== 'question')
+    return encodeDnsMessage({ questions: [], records: recordsOf(discoveryMessage) });
   const questions = [{ name: DOMAIN, type: DNS_PTR }];
-  if (word.number !== null) questions.push({ name: nameOf(word.number), type: DNS_TXT });
+  if (discoveryMessage.number !== null)
+    questions.push({ name: nameOf(discoveryMessage.number), type: DNS_TXT });
   return encodeDnsMessage({ questions, records: [] });
 }
 
-function recordsOf(word: Exclude<DiscoveryMessage, { kind: 'question' }>): DnsRecord[] {
-  if (word.kind === 'answer') {
-    const texts = [word.number, ...word.entries];
-    return [{ name: nameOf(word.to), type: DNS_TXT, ttl: 0, data: textsOf(texts) }];
+function recordsOf(discoveryMessage: Exclude<DiscoveryMessage, { kind: 'question' }>): DnsRecord[] {
+  if (discoveryMessage.kind === 'answer') {
+    const texts = [discoveryMessage.number, ...discoveryMessage.entries];
+    return [{ name: nameOf(discoveryMessage.to), type: DNS_TXT, ttl: 0, data: textsOf(texts) }];
   }
-  const name = `${word.id}.${DOMAIN}`;
+  const name = `${discoveryMessage.id}.${DOMAIN}`;
   const pointer = { name: DOMAIN, type: DNS_PTR, data: written((w) => writeName(w, name)) };
-  if (word.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
+  if (discoveryMessage.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
   const place = written((writer) => {
     // The SRV priority and weight, which are unused.
     writer.u32(0);
-    writer.u16(word.port);
-    writeName(writer, `${word.id}.local`);
+    writer.u16(discoveryMessage.port);
+    writeName(writer, `${discoveryMessage.id}.local`);
   });
   return [
     { ...pointer, ttl: GROUP_TTL },
     { name, type: DNS_SRV, ttl: GROUP_TTL, data: place },
-    { name, type: DNS_TXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + word.name)]) },
+    {
+      name,
+      type: DNS_TXT,
+      ttl: GROUP_TTL,
+      data: textsOf([Buffer.from(TITLE + discoveryMessage.name)]),
+    },
   ];
 }
 

@@ -43,7 +43,7 @@ interface Node {
 class DhtTransport {
   readonly #options: DhtOptions;
   /** The DHT key pair, under whose public key this peer is announced. */
-  readonly #place: Identity;
+  readonly #dhtIdentity: Identity;
   readonly #dialling = new Set<Stream>();
   readonly #open = new Set<Stream>();
   /** Open streams to relays, with each relay's key. */
@@ -55,7 +55,9 @@ class DhtTransport {
 
   constructor(options: DhtOptions) {
     this.#options = options;
-    this.#place = identityFromPrivateKey(hmac(options.privateKey, Buffer.from('lockstep place')));
+    this.#dhtIdentity = identityFromPrivateKey(
+      hmac(options.privateKey, Buffer.from('lockstep place')),
+    );
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
@@ -64,7 +66,7 @@ class DhtTransport {
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
       (error: Error) => owner.found(false, error.message),
     );
-    const at = dhtAddress(this.#place.publicKey);
+    const at = dhtAddress(this.#dhtIdentity.publicKey);
     return Promise.resolve(ok({ ...at, address: formatAddress(at) }));
   }
 
@@ -72,7 +74,7 @@ class DhtTransport {
     if (this.#isClosing) return;
     this.#server = dht.createServer({ reusableSocket: true }, (stream) => {
       stream.on('error', () => undefined);
-      if (this.#isRelayed(stream)) {
+      if (this.#isRelayRequest(stream)) {
         // The two relayed peers detect a broken stream themselves.
         relay.accept(stream, { id: stream.remotePublicKey }).on('error', () => undefined);
       } else {
@@ -80,7 +82,7 @@ class DhtTransport {
         this.#accept(stream, owner);
       }
     });
-    await this.#server.listen(keyPairOf(this.#place));
+    await this.#server.listen(keyPairOf(this.#dhtIdentity));
     this.#watch(this.#server, dht, owner);
   }
 
@@ -125,7 +127,7 @@ class DhtTransport {
     if (this.#isClosing) return err({ kind: 'silent', why: 'this peer closes' });
     const { dht } = node;
     const stream = dht.connect(Buffer.from(key, 'hex'), {
-      keyPair: keyPairOf(this.#place),
+      keyPair: keyPairOf(this.#dhtIdentity),
       relayThrough: relays.length === 0 ? null : relays,
     });
     forgetLostRoute(dht, stream, Buffer.from(key, 'hex'));
@@ -207,8 +209,8 @@ class DhtTransport {
     // The library dials relays itself, without options. Those dials need the group's relay keys, by which a relay
     // recognises a member, and should reuse a route that is already punched.
     dht.connect = (key, options) => {
-      const keyPair = this.#groups() ?? keyPairOf(this.#place);
-      const stream = connect(key, { reusableSocket: isSafeAgain(dht, key), keyPair, ...options });
+      const keyPair = this.#groupRelayKeys() ?? keyPairOf(this.#dhtIdentity);
+      const stream = connect(key, { reusableSocket: canReuseRoute(dht, key), keyPair, ...options });
       if (options === undefined) {
         this.#relays.set(stream, key);
         stream.once('close', () => this.#relays.delete(stream));
@@ -220,14 +222,14 @@ class DhtTransport {
     return { dht, relay: new Server({ createStream }) };
   }
 
-  /** A caller with the group's relay keys asks to be relayed to another member. */
-  #isRelayed({ remotePublicKey }: Stream): boolean {
-    const keys = this.#groups();
+  /** Whether an inbound stream asks this peer to relay to another member, which it does by connecting with the group's relay keys. */
+  #isRelayRequest({ remotePublicKey }: Stream): boolean {
+    const keys = this.#groupRelayKeys();
     return keys !== null && bytesEqual(keys.publicKey, remotePublicKey);
   }
 
   /** The group's relay keys; null while the group is unknown. */
-  #groups(): KeyPair | null {
+  #groupRelayKeys(): KeyPair | null {
     const key = this.#options.group();
     return key === null ? null : relayKeys(key);
   }
@@ -252,7 +254,7 @@ function keyPairOf({ publicKey, privateKey }: Identity): KeyPair {
  * Whether a stream may reuse a cached route. If that route needed no hole punching, version 6.34 of the library throws
  * its failure uncaught, which would end this process.
  */
-function isSafeAgain({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean {
+function canReuseRoute({ _socketPool: pool }: HyperDHT, key: Uint8Array): boolean {
   const route = pool.routes.get(key);
   return route === null || pool.lookup(route.socket) !== null;
 }

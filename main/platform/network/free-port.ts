@@ -1,5 +1,5 @@
 /**
- * Finds a free port for the form to propose. It is not reserved: if another program takes it first, the node reports
+ * Finds a free port for the start screen to propose. It is not reserved: if another program takes it first, the peer reports
  * PORT_IN_USE.
  */
 import { createServer } from 'node:net';
@@ -21,7 +21,7 @@ export async function nextFreePort(
   for (let port = from; port < Math.min(from + ATTEMPTS_MAX, 65_536); port += 1) {
     if (!except.has(port) && (await canListen(host, port)) !== null) return port;
   }
-  // For an unusable host any port will do: the node reports that with a better error.
+  // For an unusable host any port will do: the peer reports the host with a better error when it starts.
   return (await canListen(host, 0)) ?? from;
 }
 

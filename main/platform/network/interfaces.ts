@@ -1,7 +1,7 @@
 /** This machine's network interfaces, and which of their addresses it advertises. */
 import { BlockList } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
-// Read at each call, also in the bundle, so that window tests can pretend a network.
+// A namespace import, so that even the bundle looks up `networkInterfaces` at each call, and window tests can replace it.
 import * as os from 'node:os';
 
 /** Interface names of host-only networks for containers and virtual machines. */

@@ -106,7 +106,7 @@ class TlsTransport {
         return;
       }
       this.#keep(socket);
-      const from = placeOf(socket);
+      const from = remoteAddressOf(socket);
       slots.set(from, slot);
       socket.once('close', () => {
         slot.release(socket.bytesRead);
@@ -179,7 +179,7 @@ function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, 
   const slots = new Map<string, LimiterSlot>();
   secure.on('secureConnection', (socket) => {
     socket.on('error', () => undefined);
-    const from = placeOf(socket);
+    const from = remoteAddressOf(socket);
     const slot = slots.get(from);
     if (slot === undefined) socket.destroy();
     else owner.accepted(tlsChannel(socket, from), slot);
@@ -218,7 +218,7 @@ function tlsChannel(socket: TLSSocket, address: string): Channel<Duplex> {
   return { stream: socket, binding: bindingOf(socket), address, route: () => ({ kind: 'direct' }) };
 }
 
-function placeOf({ remoteAddress = '', remotePort = 0 }: Socket): string {
+function remoteAddressOf({ remoteAddress = '', remotePort = 0 }: Socket): string {
   return formatAddress({ host: remoteAddress, port: remotePort });
 }
 

@@ -49,7 +49,7 @@ export async function listPageFiles(folder: string): Promise<PageFiles | null> {
   return index === undefined ? null : files.set('/', index);
 }
 
-/** Recurses by itself, because `readdir` does not inside Electron's archive. */
+/** Recurses manually, because the `recursive` option of `readdir` does not work inside Electron's asar archive. */
 async function filesIn(folder: string): Promise<string[]> {
   const paths: string[] = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {

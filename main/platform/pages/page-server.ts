@@ -124,7 +124,8 @@ export class PageServer {
     if (method !== 'GET' && method !== 'HEAD') return refuse(response, 405);
     if ('transfer-encoding' in headers || Number(headers['content-length']) > 0)
       return refuse(response, 413);
-    // Invites that a browser makes lead to the site's path. The browser keeps the fragment.
+    // An invite link made in a browser has the path of the site's invitation page. The redirect keeps its fragment, which is
+    // the invite.
     if (path === `/${INVITATION_PAGE}`)
       return void response.writeHead(302, { location: '/' }).end();
     if (load === undefined) return void response.writeHead(404).end();

@@ -1,6 +1,6 @@
 /**
- * Stands between a stranger's socket and Node's HTTP parser, which would turn one read into thousands of pipelined requests
- * and keep them all. It passes at most one request for each read, at the pace that its owner sets.
+ * Sits between an untrusted socket and Node's HTTP parser, which would turn one read into thousands of pipelined requests
+ * and buffer them all. It passes on at most one request per read, at the rate that the page server sets.
  */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';

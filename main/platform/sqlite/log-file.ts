@@ -27,7 +27,10 @@ export const LOCK_WAIT_MS = 1_500;
 const WAL_SCANS = 3;
 const WAL_SCAN_PAUSE_MS = 50;
 
-/** `walBefore`: the WAL's earlier state, if the caller has opened and closed the database since, which deletes the WAL. */
+/**
+ * Closing a database deletes its WAL. A caller that has just opened and closed this one passes the WAL's earlier state as
+ * `walBefore`.
+ */
 export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, PeerError> {
   const missing = addonError();
   if (missing !== null) return err(missing);

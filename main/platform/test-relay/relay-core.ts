@@ -24,7 +24,7 @@ export interface RelayFaults {
   rateLimit?:
     | { readonly events: number; readonly perMs: number; readonly banAfter?: number }
     | undefined;
-  /** Requires NIP-42 for this, or for both. */
+  /** Requires NIP-42 authentication for reading, for writing, or for both. */
   auth?: 'read' | 'write' | 'all' | undefined;
   /** Sends every event twice, and all stored ones again to each new subscription, whatever its filter. */
   replay?: boolean;
