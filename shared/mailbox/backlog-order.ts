@@ -1,7 +1,6 @@
 /**
- * The order in which messages without a number are shown and submitted: a topological sort (Kahn's algorithm) that takes the
- * earliest available message first. Peers that hold the same messages agree, unless a timestamp lies too far ahead
- * for a hybrid clock to follow.
+ * The order in which pending messages are shown and submitted: a topological sort (Kahn's algorithm) that takes the earliest available
+ * message first. Peers that hold the same messages agree, unless a timestamp lies too far ahead for a hybrid clock to follow.
  */
 import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
@@ -114,7 +113,10 @@ function predecessorsOf<Item extends BacklogItem>(
   return predecessors;
 }
 
-/** A message that was too far ahead for the user's clock to follow still goes before the user's next own one. */
+/**
+ * Maps each message to its vertex; a filing shares the vertex of the message that follows it. Sort times are capped: a message whose
+ * timestamp was too far ahead for this device's hybrid clock to follow still sorts before the next message that this device wrote.
+ */
 function verticesOf<Item extends BacklogItem>(
   items: readonly Item[],
   predecessors: ReadonlyMap<Item, Item>,
@@ -148,7 +150,10 @@ function verticesOf<Item extends BacklogItem>(
   return vertices;
 }
 
-/** An urgent record waits for its author's earlier ones. Those may have followed a fast clock, which must not delay it. */
+/**
+ * Lowers the sort time of an urgent record's predecessors to its own. The record must follow its author's earlier ones, and a timestamp
+ * from a fast clock among those must not delay it.
+ */
 function hastenPredecessors<Item>(
   vertices: ReadonlyMap<Item, Vertex<Item>>,
   predecessors: ReadonlyMap<Item, Item>,
@@ -242,7 +247,10 @@ function isBefore(a: Vertex<unknown>, b: Vertex<unknown>): boolean {
   return a.time === b.time ? a.id < b.id : a.time < b.time;
 }
 
-/** A cycle is broken at a vertex that author order allows. Ids are hashes, so `after` alone forms none in verified messages. */
+/**
+ * The topological sort. It breaks a cycle at a vertex whose author's previous message is already placed. Ids are hashes, so among
+ * verified messages the `after` edges alone form no cycle.
+ */
 function sorted<Item>(vertices: readonly Vertex<Item>[]): readonly Vertex<Item>[] {
   const free = new MinHeap<Vertex<Item>>(isBefore);
   const inAuthorOrder = new MinHeap<Vertex<Item>>(isBefore);

@@ -17,7 +17,10 @@ export class BlobDirectory {
   readonly #isSigned: IsSigned;
   #committed: Signed<FileServerChoice> | null = null;
   readonly #pending = new Map<MessageId, Signed<FileServerChoice>>();
-  /** Each member's newest pointer, by message. A first pointer's signature is checked on first use, which keeps the start quick. */
+  /**
+   * For each file message, each member's newest blob pointer. The signature of a member's first pointer is checked only on first use,
+   * which keeps the start quick.
+   */
   readonly #pointers = new Map<MessageId, Map<PeerKey, LazilyChecked>>();
 
   constructor(isSigned: IsSigned) {
@@ -57,7 +60,7 @@ export class BlobDirectory {
     return pending.at(-1) ?? this.#committed;
   }
 
-  /** The pointers to try for a message: that of `first`, then the newest ones. */
+  /** The validly signed pointers to try for a message: the one written by the member `first`, then the others, newest first. */
   pointersTo(message: MessageId, first: PeerKey): readonly Signed<BlobPointer>[] {
     return [...(this.#pointers.get(message)?.values() ?? [])]
       .reverse()

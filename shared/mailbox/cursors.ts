@@ -1,11 +1,14 @@
 /**
- * What to ask each relay for. Relays filter by an event's own time, which is its author's. So there is a cursor for each
- * author on that author's clock, and each author's times only grow (`MailMachine.stamp`).
+ * Tracks from which time on each relay must be read. Relays filter by an event's timestamp, which comes from its author's clock. So
+ * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailMachine.stamp`).
  */
 import { HOUR_MS } from '../durations.ts';
 import { CLOCK_ERROR_MS, type Cursor, type MailState } from './state.ts';
 
-/** Older apps may set their clock back, and tags have many authors. So a read also reaches this far before the last one. */
+/**
+ * A read also reaches back this far before the previous read: an older app's timestamps may go backwards, and the events under one tag
+ * come from many clocks.
+ */
 const OVERLAP_MS = 2 * HOUR_MS;
 /** A join request may carry any time, so the open invites' tags are read from their beginning this often. */
 const SWEEP_MS = HOUR_MS;
@@ -33,7 +36,7 @@ export interface StoredEvent {
 
 /** This run's progress at one relay. */
 interface Reading {
-  /** When its stored events were asked for; null until all have come. */
+  /** When the relay's stored events were requested; null until all of them have arrived. */
   syncedAt: number | null;
   isSweep: boolean;
   readonly newest: Map<string, number>;

@@ -19,7 +19,7 @@ const BOOKKEEPING: ReadonlySet<unknown> = new Set([
   PUSH,
 ]);
 
-/** Changes the given array in place, which the caller persists. */
+/** The constructor's `records` array is changed in place, and the caller persists it. */
 export class Deliveries {
   readonly #records: OwnRecord[];
 
@@ -37,11 +37,11 @@ export class Deliveries {
     if (record !== undefined) record.seq = seq;
   }
 
-  /** Takes a member's commit index, and its head for the user's records. */
+  /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in the range `head`. */
   received(member: PeerKey, commit: Seq, head: Head | null): void {
     const indexOf = (id: MessageId): number => this.#records.findIndex((one) => one.id === id);
     const to = head === null ? -1 : indexOf(head.last);
-    // A first record that is not in the list is older than all of it.
+    // If `head.first` is not among the tracked records, it is older than all of them.
     const from = head?.first ? indexOf(head.first) : -1;
     this.#deliver(
       member,
@@ -49,7 +49,10 @@ export class Deliveries {
     );
   }
 
-  /** A member has posted these records, so it holds them. A peer without the history learns no seq to compare with receipts. */
+  /**
+   * Marks the records `ids` as delivered to a member that has posted them itself. Receipts alone don't suffice: a peer without the
+   * history never learns the seqs of its records, so it can't compare them with a commit index.
+   */
   postedBy(member: PeerKey, ids: ReadonlySet<MessageId>): void {
     this.#deliver(member, ({ id }) => ids.has(id));
   }
@@ -70,7 +73,10 @@ export class Deliveries {
       .map(({ id }) => id);
   }
 
-  /** `members` are the other members. */
+  /**
+   * The delivery state of the user's newest records. `members` lists the group's devices without this one. `leftFor` returns the absent
+   * devices that can fetch a record from two relays.
+   */
   report(
     members: readonly PeerKey[],
     leftFor: (id: MessageId) => readonly PeerKey[],

@@ -1,4 +1,6 @@
-/** The ledger of what the relays store for whom. Only an event that a relay has served gets into it. */
+/**
+ * The ledger of deposits: which relay stores which records for which devices. An event counts as stored only once a relay has served it.
+ */
 import { DAY_MS, HOUR_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
 import { type Deposit, type MailState, type Now, RETENTION_MS } from './state.ts';
@@ -7,7 +9,7 @@ import { type Deposit, type MailState, type Now, RETENTION_MS } from './state.ts
 const LIFETIME_MS = RETENTION_MS - DAY_MS;
 /** After this long, a relay is asked again whether it still has an event. */
 const CHECK_MS = HOUR_MS;
-/** The newest events whose further copies are noticed. */
+/** How many of the newest events are remembered, so that a copy of one on another relay is recognised. */
 const EVENTS_MAX = 5_000;
 /** Beyond this the oldest deposits are forgotten, which costs reposts. */
 const DEPOSITS_MAX = 2_000;
@@ -53,7 +55,10 @@ export class Deposits {
     if (events[0] !== undefined) this.#deposit(events[0]);
   }
 
-  /** Notes records that others have posted, in envelopes that this peer can't open. */
+  /**
+   * Notes that records were posted for some devices, without a relay that is known to hold them: for example, in envelopes that this
+   * peer can't open.
+   */
   assume(contents: LetterContents): void {
     this.#add({ ...contents, relay: null, event: '', createdAt: 0 });
   }
@@ -66,7 +71,10 @@ export class Deposits {
     return sighting;
   }
 
-  /** A letter has as many copies as its rarest event. They are booked under the relays of its first one. */
+  /**
+   * Adds a deposit for each complete copy of a letter. A letter of several events has as many copies as its least replicated event. The
+   * deposits name the relays of its first event.
+   */
   #deposit({ letter }: Sighting): void {
     const [first] = letter?.events ?? [];
     if (letter === null || first === undefined) return;
@@ -77,7 +85,8 @@ export class Deposits {
 
   #add(added: Deposit): void {
     const { deposits, members } = this.#state;
-    // A request for a refill must stay between the letters before it and those that answer it.
+    // Deposits are not merged across a device's `missedUpTo`: the letters before a refill request must stay apart from those that answer
+    // it.
     const marks = Object.values(members).map(({ missedUpTo }) => missedUpTo);
     const isAlike = (one: Deposit): boolean =>
       one.relay === added.relay &&
@@ -87,7 +96,7 @@ export class Deposits {
       (added.relay === null ||
         (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
           (!added.isWelcome || one.event === added.event) &&
-          // An older event takes the place of the one to check, which must not hide that one's loss.
+          // A merge makes the older event the one that `toCheck` asks for. That must not hide a loss of the event that it replaces.
           (one.createdAt <= added.createdAt ||
             this.#events.get(one.event)?.relays.has(added.relay) === true) &&
           marks.every((mark) => one.sentAt > mark === added.sentAt > mark)));
@@ -118,8 +127,9 @@ export class Deposits {
   }
 
   /**
-   * The event to ask a relay for, or null. No clock tells what a relay still has. But the oldest deposit shows that none has
-   * expired, and the one that was noted first that the relay has not been emptied since.
+   * The id of an event whose presence on the relay should be checked now, or null. No clock tells what a relay still has, so two
+   * deposits are sampled. The oldest one shows that none has expired, and the one that was noted first shows that the relay has not been
+   * wiped since.
    */
   toCheck(relay: string, now: Now): string | null {
     const live = this.#state.deposits.filter(

@@ -25,7 +25,7 @@ export interface MailDevice extends MailKeys {
   readonly seq: Seq | null;
 }
 
-/** The record of an admin's choice. */
+/** Identifies the record with which an admin has chosen a list of relays. */
 export interface RelayChange extends Pick<Message, 'author' | 'sentAt'> {
   /** Null while the record is pending. */
   readonly seq: Seq | null;
@@ -36,7 +36,7 @@ export interface RelayChange extends Pick<Message, 'author' | 'sentAt'> {
 export interface ReplacedRelays {
   /** Empty if the mailbox was off, or if this list and all before it are given up. */
   readonly relays: readonly string[];
-  /** A device that has all these changes no longer reads this list of relays, or any earlier list. */
+  /** The changes that replaced this list. A device that holds all of them no longer reads this list of relays, or any earlier list. */
   readonly by: readonly RelayChange[];
 }
 
@@ -61,7 +61,7 @@ export class MailDirectory {
     this.#checks = checks;
   }
 
-  /** True until an admin, or any other member, has named relays. */
+  /** True while there is no choice of relays: neither an admin's committed one, nor a pending one by any member. */
   get isEmpty(): boolean {
     return this.#committed.length === 0 && this.#pending.size === 0;
   }
@@ -105,7 +105,10 @@ export class MailDirectory {
     return this.#checks.isSigned(message) ? payloadOf(message.body) : null;
   }
 
-  /** Another member may publish a device's first keys only, or it could undo a withdrawal. */
+  /**
+   * Applies a key record. A member may publish keys for another device only if they are that device's first; otherwise it could undo the
+   * device's withdrawal.
+   */
   #publish(
     { author, id, sentAt }: Message,
     keys: MailKeys | null,
@@ -120,7 +123,7 @@ export class MailDirectory {
     return device;
   }
 
-  /** The admins' records that are in effect: each one's newest pending one, or else the last committed one. */
+  /** The relay choices in effect: each admin's newest pending record or, if none is pending, the last committed one. */
   choices(rights: Rights): readonly Message[] {
     return this.#inEffect(rights).map(({ record }) => record);
   }
@@ -142,7 +145,10 @@ export class MailDirectory {
     return [...new Set(all)].slice(0, 2 * RELAYS_MAX);
   }
 
-  /** The lists before the current one, oldest first, since the mailbox was last off. `pending` is in author order. */
+  /**
+   * The relay lists that were replaced since the mailbox was last off, oldest first. `pending` returns the pending records in author
+   * order.
+   */
   replaced(rights: Rights, pending: () => readonly Message[]): readonly ReplacedRelays[] {
     const [inEffect, used] = [this.#inEffect(rights), new Set(this.relays(rights))];
     if (used.size === 0) return [];
@@ -151,7 +157,7 @@ export class MailDirectory {
     );
     const replaced: ReplacedRelays[] = [];
     let next = inEffect;
-    // A device may have only a part of a union.
+    // While several choices are in effect, a device may hold only one of them, so each also counts as a replaced list.
     for (const one of [...past, ...(inEffect.length > 1 ? inEffect : [])].reverse()) {
       for (const relay of one.relays) used.add(relay);
       const relays = used.size > RELAYS_IN_USE_MAX ? [] : one.relays;

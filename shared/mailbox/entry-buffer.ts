@@ -12,7 +12,7 @@ const BYTES_MAX = 16 * 1024 * 1024;
 const ENTRY_OVERHEAD = 256;
 const CLAIMS_MAX = 1_024;
 
-/** A commit claim whose signature has been verified. */
+/** A checkpoint whose signature has been verified. */
 export interface SignedClaim extends CheckpointRecord {
   readonly by: PeerKey;
 }

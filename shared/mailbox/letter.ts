@@ -41,10 +41,13 @@ import { SIGNATURE_BYTES } from '../record/record.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
 
 const GROUP_BYTES = 16;
-/** Recipients are named by the beginning of their keys. That only serves the indicator "left for". */
+/**
+ * A letter lists its recipients by a prefix of their keys. The list only serves bookkeeping, such as the indicator "left for"; the
+ * envelope decides who can read the letter.
+ */
 const RECIPIENT_BYTES = 4;
 const CHECKPOINTS_MAX = 16;
-/** An envelope has no more boxes. */
+/** An envelope holds one boxed key for each recipient, and counts them in one byte. */
 const RECIPIENTS_MAX = 255;
 const HEADS_MAX = 1_024;
 
@@ -55,7 +58,10 @@ export interface SignedCheckpoint extends CheckpointRecord {
   readonly signature: Uint8Array;
 }
 
-/** The records of one author that a member holds and that are not final there: a contiguous part of that author's chain. */
+/**
+ * A receipt's acknowledgement of one author's pending records: the contiguous range of that author's chain, from `first` to `last`, that
+ * the receipt's sender holds.
+ */
 export interface Head {
   readonly author: PeerKey;
   /** Null if the member has all earlier records too. */
@@ -67,7 +73,10 @@ export interface Head {
 export interface Receipt {
   readonly commit: Seq;
   readonly promised: Epoch;
-  /** The sender wants no entries up to here. Above `commit` only if it lacks more history than mail can bring. */
+  /**
+   * The sender needs no entries up to this seq by mail. It exceeds `commit` only if the sender lacks more history than mail can bring,
+   * and follows the newest entries without that history.
+   */
   readonly seen: Seq;
   readonly heads: readonly Head[];
   /** The sender has found a gap, and asks for everything that it lacks. */
@@ -108,7 +117,7 @@ export interface Letter {
   /** Letters of older apps end here. Each of the following sections is written only after the one before it. */
   readonly push?: PushSection;
   readonly blobs?: BlobSection;
-  /** Completes `receipt.readTo`. Absent if the user's read marks are private. */
+  /** The user's read marks for pending messages, which `receipt.readTo` can't express. Absent if the user's read marks are private. */
   readonly pendingReads?: PendingReads;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The mailbox of one device as a state machine without I/O: what to ask the relays for, what to post, and what to claim. Its
- * host reports what the relays serve and what the letters say, and carries out the decisions. The simulator is such a host too.
+ * The mailbox of one device as a state machine without I/O. It decides what to request from the relays, what to post, and which delivery
+ * state to show the user. Its host reports the events that relays serve and the letters in them, and carries out the decisions. The
+ * simulator is such a host too.
  */
 import { DAY_MS } from '../durations.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
@@ -43,7 +44,10 @@ import type { MailDelivery } from './status.ts';
 const MISSED_MS = 2 * DAY_MS;
 /** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
-/** A join request shows that a welcome of this age has not arrived. A younger one may have crossed it. */
+/**
+ * A new join request shows that a welcome of this age has not arrived. A younger welcome may have been in transit when the request was
+ * posted.
+ */
 const WELCOME_LOST_MS = DAY_MS;
 /** Room for push subscriptions in one letter: about 45. */
 const SUBSCRIPTIONS_BYTES = 48 * 1024;
@@ -86,9 +90,12 @@ export class MailMachine {
   };
   readonly #state: MailState;
   readonly #deposits: Deposits;
-  /** The commit index after the newest mail, and the read mark in the newest receipt. The writers wait to see them meet. */
+  /**
+   * `mailedTo` is the commit index after the newest mail, and `toldTo` the read mark in this device's newest receipt. While `toldTo` is
+   * lower, the mail's authors are waiting for a read receipt, so further reading makes a receipt due.
+   */
   readonly #reading = { mailedTo: 0, toldTo: 0 };
-  /** The last record that came by mail without a number. `mailedTo` follows the commit index until it has one. */
+  /** The last pending record that came by mail. Until it is final, `mailedTo` follows the commit index. */
   #unnumbered: MessageId | null = null;
 
   /** Changes `state` in place, which the host persists. */
@@ -140,8 +147,9 @@ export class MailMachine {
   }
 
   /**
-   * A member's letter, or this device's welcome, has been applied; call it in the order of the letters' times. Its entries
-   * count up to `final`, since any member can make up a run. Returns whether it has the sender's newest receipt.
+   * Reports a member's letter, or this device's welcome, after the host has applied it. Call it in the order of the letters' `sentAt`.
+   * The letter's entries count only up to the seq `final`, since any member can make up a run. Returns whether the letter has another
+   * device's newest receipt.
    */
   read(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
     const { receipt, sender, welcome } = letter;
@@ -180,7 +188,7 @@ export class MailMachine {
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
     const own = heads.find(({ author }) => author === this.group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
-    // Receipts get no receipts.
+    // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       this.owe('due');
       this.pacing.heardText(now.monotonic);
@@ -225,7 +233,10 @@ export class MailMachine {
     this.#noteStored(believed, events, this.#contentsOf(believed, commit));
   }
 
-  /** An event under a device's welcome tag that this one can't open: an older app has posted it, or this device is newer. */
+  /**
+   * Reports an event under the welcome tag of `who` that this device can't open. Either an older app has posted it, or its sender did
+   * not know this device yet.
+   */
   sawSealedWelcome(who: PeerKey, event: string): void {
     const sentAt = Math.max(1, this.#state.clock);
     const to = [recipientOf(who)];
@@ -239,7 +250,7 @@ export class MailMachine {
     Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
   }
 
-  /** The others should get this device's receipt. `refill`: it has found a gap. */
+  /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
   owe(receipt: 'due' | 'refill'): void {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
   }
@@ -331,7 +342,10 @@ export class MailMachine {
     return kind !== 'welcome' && relays.some((relay) => this.group.relays.includes(relay));
   }
 
-  /** The time for this device's next event: after all its stored ones, which a reader's cursor may have passed. */
+  /**
+   * The timestamp for this device's next event. It is later than that of all its stored events, because a reader's cursor may have
+   * passed those.
+   */
   stamp(wall: number): number {
     const { stamp } = this.#state;
     if (stamp > wall + 2 * CLOCK_ERROR_MS) this.#state.stamp = 0;

@@ -1,4 +1,7 @@
-/** For each absent device at one moment: what its newest receipt lacks, and which stored envelopes it can open. */
+/**
+ * Computes what must be posted at one moment. For each absent device, it compares what the device's newest receipt lacks with the stored
+ * envelopes that the device can fetch and open.
+ */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
@@ -41,7 +44,10 @@ export type Need =
       readonly isResponsible: boolean;
     };
 
-/** A device, on one of the lists of relays that it may be reading. */
+/**
+ * An absent device, paired with one list of relays that it may be reading. After relays were replaced, one device can have several
+ * readers.
+ */
 interface Reader {
   readonly device: Device;
   readonly relays: readonly string[];
@@ -57,7 +63,10 @@ interface Reader {
   readonly isAwaited: boolean;
   /** The device was heard, or its keys were published, within {@link REPOST_WINDOW_MS}. This peer then reposts its own letters. */
   readonly isRecent: boolean;
-  /** The lists of relays on which to post its welcome, the best first. Empty if it needs none. */
+  /**
+   * The lists of relays on which to post the device's welcome: first those that served its join request, then `relays`. Empty if it
+   * needs no welcome.
+   */
   readonly welcomeLists: readonly (readonly string[])[];
 }
 
@@ -67,7 +76,10 @@ const hasSeq = ({ runs }: Deposit, seq: Seq | null): boolean =>
 const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
   relay !== null && relays.includes(relay);
 
-/** Whether a device's letters, or its place in the log, show that it fetches a sender's letters. */
+/**
+ * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
+ * key record, or the reader has addressed a letter to the sender.
+ */
 function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
   // Until a device that was admitted by mail reports, it has only what its welcome holds.
   const hasLog = reader.publishedBy === reader.member.key || known.commit > 0;
@@ -92,7 +104,7 @@ export class Needs {
   readonly #state: MailState;
   readonly #group: GroupView;
   readonly #self: number;
-  /** The group's devices, by `recipientOf`. Nobody reads the letters of any other. */
+  /** The group's current devices, by `recipientOf`. Letters of other senders, such as former members, are not read and so don't count. */
   readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** Each relay's address: see `GroupView.addressOf`. */
@@ -206,8 +218,8 @@ export class Needs {
   }
 
   /**
-   * `pending` must be in author order. `committed` has those ids in the receipts' heads that are in this peer's committed log:
-   * a head that is neither there nor pending is ahead of this peer.
+   * The need of each message of `pending`, which must be in author order. `committed` holds those ids from the receipts' heads that are
+   * in this peer's committed log. A head that is neither committed nor pending here is newer than anything that this peer has.
    */
   ofMessages(pending: readonly Message[], committed: ReadonlySet<MessageId>): readonly Need[] {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
@@ -260,7 +272,7 @@ export class Needs {
       const seq = first + index;
       const lacking = this.#readers.filter((one) => seq >= this.#firstSeqOf(one));
       const need = this.#needOf(lacking, deposits, own.has(seq));
-      // Repairs have a budget.
+      // An old entry outside the window counts as a repair, so that the daily budget for repairs limits it.
       return need.kind === 'fresh' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
     });
   }
@@ -272,14 +284,15 @@ export class Needs {
     );
   }
 
-  /** Whether a peer that holds one of the user's records has yet to post it. */
+  /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#readers.filter(
       ({ known, recipient }) => (seq ?? Infinity) > known.seen && !deliveredTo.includes(recipient),
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
-    // The text is what counts, with or without its number. But only its entry is posted again.
+    // A copy as a pending record delivers the text as well as a copy as an entry. But only the entry is ever reposted, so it also suffices
+    // that the entry needs no further post.
     const either = [...(this.#byId.get(id) ?? []), ...asEntry];
     return [either, asEntry].every((some) => {
       const need = this.#needOf(lacking, some, true);

@@ -1,4 +1,7 @@
-/** The overlap after an admin has replaced relays: a device reads the old ones until it has that choice. */
+/**
+ * Which relays stay in use after an admin has replaced the group's relays. A device goes on reading the old ones until it has received
+ * the admin's record, so for a while old and new relays overlap.
+ */
 import type { RelayChange } from './directory.ts';
 import type { Device, GroupView, MailState } from './state.ts';
 
@@ -13,7 +16,10 @@ function listsOfLink(group: GroupView, madeAt: number): RelayList[] {
   return listsAfter(group, ({ sentAt }) => sentAt < madeAt);
 }
 
-/** The lists of which a device reads one, `group.relays` itself first. It may have later choices than its receipt shows. */
+/**
+ * Every list of relays that `device` may be reading. It reads only one, but it may have received later choices than its receipt shows.
+ * The first element is always the array `group.relays` itself, which callers recognise by identity.
+ */
 export function relayListsOf(
   state: MailState,
   group: GroupView,

@@ -1,4 +1,4 @@
-/** When something that is due gets posted. All times are monotonic. */
+/** Decides when a due post goes out: batching, pauses between letters, and backoff after a failure. All times are monotonic. */
 import { HOUR_MS } from '../durations.ts';
 
 /** Records that are written within this time share a letter. */
@@ -12,7 +12,7 @@ const LIVELY_BATCH_MS = 200;
 const RECEIPT_PAUSE_MS = 60_000;
 /** A task's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
 const RETRY_MS = 20_000;
-/** How often an idle peer looks at what has expired. */
+/** How often an idle peer plans again, to notice mail that has expired. */
 export const IDLE_MS = HOUR_MS;
 
 /** The kinds of things to post, the most urgent first. */
@@ -43,7 +43,10 @@ export class Pacing {
     return Math.max(now + BATCH_MS, this.#pausedUntil);
   }
 
-  /** When a task may be done, if it has to stay due for `delayMs`. */
+  /**
+   * The earliest time at which a due task may run, if it must first stay due for `delayMs`. The first call starts that wait, and
+   * {@link notDue} resets it.
+   */
   readyAt(task: MailTask, delayMs: number, now: number): number {
     const since = this.#dueSince.get(task) ?? now;
     this.#dueSince.set(task, since);

@@ -88,9 +88,9 @@ export function selectMail(
 }
 
 /**
- * The heads for a receipt. `attached` are the records that have all their predecessors, in author order. For an author with
- * `detached` records, the head is the contiguous part that ends with the newest one, if `isPartial` says that the gap before
- * it can't be filled by mail.
+ * The heads for a receipt. `attached` are the pending records whose predecessors are all present, in author order. `isPartial` means
+ * that this peer has a gap that mail can't fill. Then the head of an author with `detached` records is the contiguous range that ends
+ * with the newest of those.
  */
 export function headsOf(
   attached: readonly Message[],

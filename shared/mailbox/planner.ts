@@ -14,12 +14,12 @@ import type { Device, GroupView, MailState, Now } from './state.ts';
 const LEADER_MS = 100_000;
 /** With a quorum, a pending record gets this long to become final, so that it is posted only once. */
 const FINAL_MS = 3_000;
-/** Devices that see the same need act this far apart, so that the later ones find it met. */
+/** Devices that see the same need stagger their posts by this interval, so that the later ones find the need already met. */
 const TURN_MS = 1_000;
 const TURNS_MAX = 30;
-/** The wait for a relay that has not delivered its mail, which may meet the need. */
+/** The extra delay while a relay has not been read yet: the mail there may already meet the need. */
 const UNREAD_MS = 20_000;
-/** The admitting device gets this long for the first welcome. */
+/** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
 const ADMITTER_MS = 600_000;
 /** Repairs take at most this many bytes a day. */
 const REPAIR_BYTES_A_DAY = 256 * 1024;
@@ -74,7 +74,10 @@ export type Decision = Job | { readonly kind: 'wait'; readonly until: number };
 /** Yields a seq, and is resumed with the committed entries from there on: at least one, and as many as are cheap to read. */
 export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
 
-/** This device's delay before work that any device could do, so that devices act in turn. */
+/**
+ * This device's delay before work that any device could do. It grows with the device's index in the directory, which staggers the
+ * devices.
+ */
 export function turnMsOf({ devices, self }: GroupView): number {
   const index = devices.findIndex(({ member }) => member.key === self);
   return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
@@ -148,14 +151,14 @@ export class Planner {
         relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
     );
     if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
-    // One list for each device: the best one, or after a failure the last.
+    // Keep one list of relays for each device: its first, or after a failed welcome its last.
     const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
     const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
     const isNew = ({ device }: { readonly device: Device }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_MS;
     const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
-    // Devices that are online together begin at different ends of the queue.
+    // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
     const next = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
@@ -280,7 +283,7 @@ export class Planner {
     if (index < 0 && !messages.some(({ urgency }) => urgency === 'due')) return null;
     if (this.#entries.length === 0) return selectMail([], messages, space);
     if (index < 0) index = this.#entries.length - 1;
-    // The due entries of one read may all be without a message.
+    // If no due entry of one read carries a message, nothing is selected, and the loop goes on to the next due entry.
     while (selection === null && index >= 0) {
       const read = yield* this.#readAround(this.#firstSeq + index);
       const entries = read.map((item) => ({

@@ -1,4 +1,4 @@
-/** What the mailbox's state machine remembers between runs, and what it is told about the group. No text of a message. */
+/** The persistent state of the mailbox's state machine, and its view of the group. Neither holds the text of a message. */
 import { DAY_MS } from '../durations.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { PushSection, SignedSubscription } from '../push/section.ts';
@@ -42,7 +42,10 @@ export interface GroupView {
   readonly addressOf: (relay: string) => string;
 }
 
-/** What is known of another device. *Letter times* come from the hybrid logical clock of {@link MailState.clock}. */
+/**
+ * What this peer knows about another device. A *letter time* is a letter's `sentAt`, from the hybrid logical clock
+ * {@link MailState.clock}.
+ */
 export interface Correspondent {
   /** The letter time of its newest receipt; 0 before the first. */
   letterAt: number;
@@ -60,7 +63,10 @@ export interface Correspondent {
   heardAt: number;
   /** The time of its newest join request, on its own clock. */
   askedAt: number;
-  /** The relays that have served that request. Its link may name relays that this peer lacks, so only these are sure to be read. */
+  /**
+   * The relays that have served that join request. The device's invite link may name other relays than this peer uses, so it is sure to
+   * read only these.
+   */
   askedOn: readonly string[];
   /** The device has connected or posted a letter, so it needs no welcome. */
   isIn: boolean;
@@ -68,7 +74,10 @@ export interface Correspondent {
   push: Pick<PushSection, 'canRing' | 'held'> | null;
 }
 
-/** Records that one relay stores for a set of devices. Envelopes of one day that agree in all else share a deposit. */
+/**
+ * The records that one relay stores for a set of devices. Letters of the same day with the same relay, sender and recipients are merged
+ * into one deposit.
+ */
 export interface Deposit {
   /** Null once no relay has the deposit. It then only shows that the records were once posted for these devices. */
   relay: string | null;
@@ -125,14 +134,17 @@ export interface MailState {
   readonly members: Record<PeerKey, Correspondent>;
   deposits: Deposit[];
   readonly own: OwnRecord[];
-  /** The newest letter time that this peer has read or written. An answer has a later one than its request, on any clocks. */
+  /**
+   * A hybrid logical clock: the newest letter time that this peer has read or written. It gives a reply a later letter time than the
+   * letter that caused it, however wrong the wall clocks are.
+   */
   clock: number;
   /** The time of this device's newest stored event. */
   stamp: number;
   /** When this peer last posted its receipt, on its own clock. */
   postedAt: number;
   receipt: 'none' | 'due' | 'refill';
-  /** The bytes of repairs on one day since 1970. */
+  /** The daily budget for repairs: `bytes` were posted on `day`, which counts days since 1970. */
   refill: { readonly day: number; readonly bytes: number };
 }
 
@@ -152,7 +164,7 @@ export function freshState(wall: number): MailState {
   };
 }
 
-/** An unknown device is taken to have the log up to `seen`. */
+/** The state kept for a device, created if missing. A new one assumes that the device has the log up to `seen`. */
 export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Correspondent {
   return (state.members[key] ??= {
     letterAt: 0,
@@ -170,7 +182,10 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
   });
 }
 
-/** An unknown device is taken to have the log up to its keys, or this peer's while those are pending. */
+/**
+ * Like {@link correspondentOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
+ * pending, up to this peer's commit index.
+ */
 export function knownOf(state: MailState, group: GroupView, device: Device): Correspondent {
   return correspondentOf(state, device.member.key, device.seq ?? group.commit);
 }

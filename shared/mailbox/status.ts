@@ -47,7 +47,10 @@ export interface MailboxStatus {
   readonly relays: readonly RelayStatus[];
   /** Members that mail can't reach: their app is older, stays out, or has not connected since the mailbox was switched on. */
   readonly unreachable: readonly string[];
-  /** The user's messages and other acts, such as a removal, that an absent member lacks, and that are not on two relays yet. Files on their way to the servers count too. */
+  /**
+   * How many of the user's messages and other acts, such as a removal, an absent member lacks and are not on two relays yet. Files that
+   * are still being uploaded to the file servers count too.
+   */
   readonly unposted: number;
   /** The group's file servers. Absent until an admin has decided. */
   readonly fileServers?: readonly string[];
@@ -120,7 +123,7 @@ export function isUsableWithinGrace(
 }
 
 /**
- * A backlog is collected until all relays have answered, but no longer than this. A peer that is a quorum alone waits
- * as long for its mail before it numbers anything (M7).
+ * The longest time for which stored mail is collected, before it is applied without the relays that have not answered. A peer that is a
+ * quorum alone waits as long for its mail before it gives any message a seq (M7).
  */
 export const BACKLOG_MS = 3_000;

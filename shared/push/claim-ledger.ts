@@ -12,7 +12,7 @@ export const TEXTS_MAX = 500;
 const SET_BACK_MS = 30_000;
 
 export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {
-  /** The claims that this peer has given up, until a letter says so. */
+  /** The texts whose claim this peer has released, by `shortIdOf`. Each stays here until a stored letter has announced the release. */
   readonly toRelease = new Set<number>();
   readonly #state: RingState;
   #claimed: Set<number>;
@@ -51,7 +51,10 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
     return added.length > 0;
   }
 
-  /** This peer does not claim them again in this run, so two peers that fail don't pass them back and forth. */
+  /**
+   * Releases this peer's claim on these texts. It does not claim them again in this run, so two peers that fail don't pass them back and
+   * forth.
+   */
   release(texts: readonly Text[]): void {
     const released = texts.map(({ id }) => shortIdOf(id));
     this.apply({ claimed: [], released });

@@ -22,7 +22,10 @@ export interface Doorbell extends Omit<SealedPush, 'authorization'> {
   readonly tokens: readonly DoorbellToken[];
 }
 
-/** The expiries of the tokens that serve from `now` to the end of an invite, which is 0 if it has none. */
+/**
+ * The expiry times of a series of VAPID tokens that covers the time from `now` to `inviteUntil`, or at most {@link LIFETIME_MS}.
+ * `inviteUntil` is 0 for an invite that never expires.
+ */
 export function tokenExpiries(now: number, inviteUntil: number): readonly number[] {
   const end = Math.min(now + LIFETIME_MS, inviteUntil || Infinity);
   const first = Math.floor(now / HOUR_MS) * HOUR_MS;

@@ -38,7 +38,7 @@ export function payloadOfRing(
   return declarativePush(
     {
       ...subscription,
-      // An older app's page, which names no such text, can't read an address with a message.
+      // A subscription without `several` comes from an older page, which can't parse a URL with a `message` parameter.
       navigate: several === undefined ? navigate : `${navigate}&message=${shown.id}`,
       notice: previews ? notice : (summary ?? notice),
     },

@@ -12,11 +12,14 @@ import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
 
 /**
- * After a ring, only mentions ring that device for this long. Other texts wait for the next ring, or until no text has come
- * for this long.
+ * The throttle: for this long after a ring, only mentions ring that device again. Other texts wait for the next ring, or for a trailing
+ * ring once no text has come for this long.
  */
 const QUIET_MS = 30_000;
-/** A page that stays connected for this long has the text. One that has just been frozen looks connected for a while. */
+/**
+ * An alert is dropped if its device is still connected this long afterwards. The wait is needed because a page that has just been frozen
+ * looks connected for a while.
+ */
 const CONNECTED_MS = 15_000;
 /** Time for a person to read a text on another device that is online. */
 const OTHER_DEVICE_GRACE_MS = 9_000;
@@ -24,12 +27,17 @@ const OTHER_DEVICE_GRACE_MS = 9_000;
 const RETRIES_MS = [3_000, 30_000, 120_000];
 /** Time for an open page's receipt to reach an elected computer. */
 const RECEIPT_MS = 3_000;
-/** A claim also covers the subscriptions that arrive within this time: its peer may be behind on its mail. */
-const LATE_MS = 60_000;
+/**
+ * A claimant also rings the devices whose subscriptions reach it within this time after its claim, because it may be behind on its mail.
+ */
+const LATE_SUBSCRIPTION_MS = 60_000;
 /** A claim from further in the future comes from a wrong clock, and throttles nothing. */
 const SKEW_MS = 2_000;
 
-/** A step towards a direct chat, which has no subscription of its own until both people are in it. */
+/**
+ * An event in the setup of a direct chat. It is pushed through a shared group, because the chat has no subscriptions until both persons
+ * are in it.
+ */
 export type DirectNews = { readonly chat: string } & (
   | { readonly kind: 'invited' | 'accepted' }
   | { readonly kind: 'answered'; readonly text: string }
@@ -75,7 +83,10 @@ export interface PushSubscriber {
   readonly knows: (alert: Alert) => boolean;
 }
 
-/** `shared`: other peers may see the same need, so each waits for its turn. */
+/**
+ * Whether this peer must post a letter to claim or release texts. `own`: at once, for its own texts or a release. `shared`: after a
+ * staggered delay, because other peers may see the same unclaimed texts.
+ */
 export type RingDuty = 'none' | 'own' | 'shared';
 
 export interface Ring {
@@ -143,12 +154,15 @@ export class Ringer {
     return this.#batches.size > 0;
   }
 
-  /** Takes each text once, from a letter that is read or about to be posted, before that letter's claim. */
+  /** Registers the texts of a letter that was read or is about to be posted. Pass each text only once, and before that letter's claim. */
   hear(texts: readonly TextAlert[], now: Now): void {
     this.#ledger.add(texts, now.wall);
   }
 
-  /** Takes each text once, as it reaches the replica. The pages that an elected computer rings may get no letters. */
+  /**
+   * Queues texts for the devices that this computer was elected to ring. Pass each text once, as it reaches the replica, because the
+   * pages of those devices may get no letters.
+   */
   hearForElected(texts: readonly TextAlert[], now: Now): void {
     const notBefore = now.monotonic + RECEIPT_MS;
     for (const { key } of texts.length === 0 ? [] : this.#rungBy('this-computer'))
@@ -157,13 +171,13 @@ export class Ringer {
 
   /** Takes the claim of a letter that was read. */
   read(claim: RingClaim, now: Now): void {
-    this.#serveLate(now);
+    this.#enqueueForLateSubscribers(now);
     if (claim.released.length > 0) this.#rungAt.clear();
     const age = now.wall - claim.at;
     for (const device of age > -SKEW_MS && age < QUIET_MS ? claim.rung : [])
       this.#rungAt.set(device, now.monotonic - Math.max(0, age));
     if (!this.#ledger.apply(claim) || !this.isWaiting) return;
-    // The claimant of the newest text rings after the silence.
+    // Another peer has claimed a newer text, and will send the trailing ring. So this peer drops its throttled batches without a mention.
     for (const subscriber of this.#rungBy('claimant')) {
       const key = `${subscriber.key} text`;
       const batch = this.#batches.get(key);
@@ -186,7 +200,10 @@ export class Ringer {
     return wanted.some(({ author }) => author === self) ? 'own' : 'shared';
   }
 
-  /** The claim for a letter with these records. `scope` says which of the unclaimed texts it takes. Two claims that cross both ring. */
+  /**
+   * Makes the claim for a letter that carries `records`. `scope` says which unclaimed texts it takes: none, those in the letter, or all.
+   * Call `onStored` once a relay has the letter. If two peers claim a text concurrently, both ring.
+   */
   claim(
     records: readonly MessageId[],
     scope: 'none' | 'carried' | 'all',
@@ -196,7 +213,7 @@ export class Ringer {
       ({ id }) => scope === 'all' || (scope === 'carried' && records.includes(id)),
     );
     const subscribers = this.#rungBy('claimant');
-    // Decided now: two letters that cross must not throttle each other.
+    // Throttling is decided now, not in `onStored`, so that two concurrent letters can't throttle each other.
     const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
     const ringsNow = (one: PushSubscriber): boolean =>
       !one.isConnected &&
@@ -213,7 +230,7 @@ export class Ringer {
       const served = new Set(subscribers.map(({ key }) => key));
       if (texts.length > 0)
         this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, served }];
-      this.#serveLate(storedAt);
+      this.#enqueueForLateSubscribers(storedAt);
     };
     return {
       claim: { at: now.wall, claimed: [...repeated, ...claimed], released, rung },
@@ -226,7 +243,10 @@ export class Ringer {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
   }
 
-  /** The rings to send now. A peer that `isStopping` waits only for the silence. */
+  /**
+   * Removes and returns the rings that are due. With `isStopping`, all delays are skipped except the {@link QUIET_MS} before a trailing
+   * ring.
+   */
   takeDue(now: Now, isStopping: boolean): readonly Ring[] {
     const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
     const rings: Ring[] = [];
@@ -253,26 +273,29 @@ export class Ringer {
       if (isTrailing ? now.monotonic < lastAt + QUIET_MS : now.monotonic < dueAt && !isStopping)
         continue;
       this.#batches.delete(key);
-      // The first text after a silence always rings, so a ring within the silence must not throttle it.
+      // A trailing ring starts no throttle, because the first text after a quiet period must always ring.
       if (newest.kind === 'text' && !isTrailing) this.#rungAt.set(recipientOf(device), lastAt);
       rings.push({ subscriber, shown: mention ?? newest, alerts, failures });
     }
     return rings;
   }
 
-  /** Report a request's accepted rings before its failed ones. */
+  /** A push service has accepted this ring. For the rings of one request, call this before {@link failed}. */
   sent({ alerts }: Ring): void {
     for (const alert of alerts) this.#sent.add(alert);
   }
 
-  /** The subscription has ended. Its successor may be in the mail. */
+  /** The push service has ended this subscription. If the device's new one arrives soon by mail, the texts are queued again. */
   gone({ alerts, subscriber }: Ring, now: Now): void {
     for (const { served, texts } of this.#ownClaims)
       if (texts.some((one) => alerts.includes(one))) served.delete(subscriber.key);
-    this.#serveLate(now);
+    this.#enqueueForLateSubscribers(now);
   }
 
-  /** Tries again later. Texts that have rung nobody after the second try, or the last one, are released instead. */
+  /**
+   * Schedules a retry. After the second failure, or if this peer is stopping, claimed texts that have rung no device are released
+   * instead, so that another peer can claim them.
+   */
   failed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
     this.#rungAt.delete(recipientOf(subscriber.key));
     const givesUp = subscriber.rungBy === 'claimant' && (failures > 0 || isStopping);
@@ -290,13 +313,13 @@ export class Ringer {
     );
   }
 
-  /** This peer has admitted a device, which has not missed the earlier texts. */
+  /** This peer has admitted a device. Texts that were claimed before the admission must not ring it. */
   admitted(device: PeerKey): void {
     for (const { served } of this.#ownClaims) served.add(device);
   }
 
-  #serveLate(now: Now): void {
-    this.#ownClaims = this.#ownClaims.filter(({ at }) => now.monotonic - at < LATE_MS);
+  #enqueueForLateSubscribers(now: Now): void {
+    this.#ownClaims = this.#ownClaims.filter(({ at }) => now.monotonic - at < LATE_SUBSCRIPTION_MS);
     for (const { key } of this.#ownClaims.length === 0 ? [] : this.#rungBy('claimant')) {
       for (const { served, texts } of this.#ownClaims) {
         if (!served.has(key)) this.#enqueue(key, texts, now, {});

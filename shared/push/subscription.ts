@@ -1,4 +1,7 @@
-/** What a browser tells the other members, sealed: where to push, and what its user wants to hear of. */
+/**
+ * A browser's push subscription, which it sends sealed to the other members: the push endpoint and keys, and its user's notification
+ * settings.
+ */
 import * as v from 'valibot';
 import type { PeerKey } from '../model.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -38,7 +41,7 @@ const subscription = v.object({
   admitted: v.optional(text(64)),
   /** The localised text of the user's doorbell; absent from older pages, which have none. */
   waiting: v.optional(text(64)),
-  /** What another person has done about a direct chat, in the user's language. Older pages name none. */
+  /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older pages. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),
 });
 

@@ -1,6 +1,6 @@
 /**
- * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a
- * timestamp under a tag that every holder of an invite can derive. So, like the refusal of a connection, it is only reported.
+ * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a timestamp under a
+ * tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported to the user.
  */
 import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
@@ -21,7 +21,10 @@ import type { RelayItem } from '../network/nostr-relays.ts';
 const PAUSE_MS = 60_000;
 const NOTICE_BYTES = 32;
 
-/** The notice's letter time. Older apps fill it with random bytes; then the end of the event's second stands in. */
+/**
+ * The notice's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the end of the second of the
+ * event's timestamp is used.
+ */
 function timeOf({ content, createdAt }: RelayItem): number {
   const time = new ByteReader(content).u53();
   return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS ? time : createdAt + TICK_MS - 1;
@@ -42,7 +45,7 @@ export class BanNotices {
   readonly #deps: BanNoticesDeps;
   #wasForbidden: boolean;
   #postedAt = -Infinity;
-  /** The time of the newest notice that has not been judged. */
+  /** The time of the newest notice that {@link report} has not handled yet. */
   #noticedAt: number | null = null;
 
   constructor(deps: BanNoticesDeps) {
@@ -67,7 +70,10 @@ export class BanNotices {
     return true;
   }
 
-  /** Call it after the mail is applied: a later letter shows that the ban is over. */
+  /**
+   * Reports the newest notice as an error, unless it is outdated. Call it after the mail is applied: a later letter shows that the ban
+   * is over.
+   */
   report(): void {
     const { group, lifecycle, state } = this.#deps;
     const [noticedAt, { joining, members }] = [this.#noticedAt, state.data];

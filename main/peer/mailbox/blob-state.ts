@@ -37,7 +37,7 @@ const device = v.object({
   wantedAt: count,
   /** The device lacks more history than letters should carry. */
   isBehind: v.boolean(),
-  /** Any member's history offer that it has yet to try, with the time of that letter. */
+  /** A history offer, by any member, that the device has not tried yet, with the `sentAt` of the letter that made it. */
   openOffer: v.nullable(v.object({ id: count, sentAt: count })),
   /** When this peer last sealed a history for it. */
   offeredAt: count,
@@ -56,7 +56,10 @@ const receivedOffer = v.object({
   from: hash,
   receivedAt: count,
   offer,
-  /** A trusted checkpoint covers its entries up to here. The signer may not be a voter in a partly loaded log. */
+  /**
+   * The seq up to which a trusted checkpoint covers the offered entries. It is stored because a partly loaded log may not show the
+   * signer as a voter.
+   */
   trustedTo: count,
 });
 

@@ -79,7 +79,7 @@ export function refusalTagOf(group: Uint8Array): string {
   return hexOf(derive(group, 'refusal tag', ''));
 }
 
-/** Stands for one peer's request with one invite in such a notice; 32 bytes. */
+/** The 32-byte identifier by which a refusal notice lists one peer's request with one invite. */
 export function refusalMarkOf(group: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
   return derive(group, 'refusal', invite + who);
 }

@@ -129,7 +129,7 @@ export class LetterComposer {
     ];
   }
 
-  /** Sent until every device has written under the fork's id. */
+  /** The evidence of this group's fork. Letters carry it until every other device has posted a letter under the fork's id. */
   #forkEvidence(): Uint8Array {
     const { group, roster, state } = this.#deps;
     const isUnheard = ({ member }: MailDevice): boolean =>

@@ -26,13 +26,13 @@ import type { MailStore } from './mail-store.ts';
 
 /** The most invites that are watched, the newest ones. */
 const INVITES_MAX = 64;
-/** The most watched invites that have ended early. They are watched only to refuse their join requests. */
+/** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
 /** An invite's maker watches it this long after its end, to learn who came too late. Relays keep requests no longer. */
 const OWN_WATCH_MS = 14 * 86_400_000;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
-/** Other members may be reading a request of this age too, so each waits for its turn. */
+/** Other members may be reading a request younger than this at the same moment, so each member handles it after a staggered delay. */
 const LIVE_MS = 60_000;
 
 export interface MailAdmitterDeps {
@@ -46,7 +46,7 @@ export interface MailAdmitterDeps {
   readonly onBanned: () => void;
   /** A request was refused, because its invite has ended. */
   readonly onRefused: (request: JoinRequest) => void;
-  /** The request is of a device that is admitted, by this peer or before. */
+  /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
 
@@ -137,8 +137,8 @@ export class MailAdmitter {
   }
 
   /**
-   * Decides the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite.
-   * Resolves with the monotonic time of this device's turn for the next one, if it has to wait for that.
+   * Admits or refuses the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite.
+   * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(isFlushing: boolean): Promise<number | null> {
     const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
@@ -173,7 +173,8 @@ export class MailAdmitter {
         continue;
       }
       onAdmitted(request, true);
-      // One turn of the replica, and so one write: no admission is stored without the keys for its welcome.
+      // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
+      // welcome.
       void outbox.sendSilently(
         admissionTypeOf(admission),
         encodeAdmission(admission),

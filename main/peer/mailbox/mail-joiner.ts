@@ -23,12 +23,12 @@ import { TeaserReader } from './teaser/teaser-reader.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
-/** A request is posted again after this long: it may have expired, or the welcome. */
+/** A request is posted again after this long, because the request or its welcome may have expired. */
 const REPOST_MS = 2 * 86_400_000;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
-/** A member who is on gets this long to answer the request before the inviter's phone rings. */
-const ANSWER_MS = 8_000;
+/** A member that is online gets this long to answer the request before the inviter's phone is rung. */
+const DOORBELL_DELAY_MS = 8_000;
 
 export interface MailJoinerDeps {
   readonly doorbells: Pick<Doorbells, 'ring'>;
@@ -48,15 +48,18 @@ export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.post());
-  readonly #ringDue = new Alarm(() => void this.#ring());
+  readonly #ringAlarm = new Alarm(() => void this.#ring());
   #ringing: Promise<void> | null = null;
-  /** The post that is not built yet. */
-  #waiting: Promise<void> | null = null;
+  /** The post that still waits for the rate limit; null once its request is built. */
+  #queuedPost: Promise<void> | null = null;
   /** The last post has reached too few relays. */
   #hasFailed = false;
   #hasNotice = false;
   #isUnanswered = false;
-  /** Any holder of the link can post under it, so a notice there is only reported. */
+  /**
+   * The tag of refusal notices. Any holder of the link can post under it, so a notice is only reported to the user, and does not end the
+   * join.
+   */
   readonly refusalTag: string;
   readonly teasers: TeaserReader;
 
@@ -64,7 +67,7 @@ export class MailJoiner {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
     this.teasers = new TeaserReader(deps.relays, deps.invite, () => {
-      this.#ringDue.within(ANSWER_MS);
+      this.#ringAlarm.within(DOORBELL_DELAY_MS);
       deps.onChange();
     });
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
@@ -116,14 +119,16 @@ export class MailJoiner {
     return this.#isUnanswered;
   }
 
-  /** Call it when a read has brought no welcome. Only a read of all relays can end in a refusal. */
+  /**
+   * Call it when reading the relays has brought no welcome. The request is marked as refused only if `isComplete`: all relays were read.
+   */
   noteUnanswered(isComplete: boolean): void {
     const { invite, onChange, state } = this.#deps;
     const { joining } = state.data;
     const { until } = invite.ticket.invite;
     const deadline = until + (joining?.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
     this.#isUnanswered = true;
-    this.#ringDue.within(ANSWER_MS);
+    this.#ringAlarm.within(DOORBELL_DELAY_MS);
     const hasEnded = this.#hasNotice || (until !== 0 && wallNow() > deadline);
     if (joining !== null && isComplete && hasEnded) {
       joining.isRefused = true;
@@ -136,7 +141,7 @@ export class MailJoiner {
     this.#abort.abort();
     this.teasers.close();
     this.#alarm.clear();
-    this.#ringDue.clear();
+    this.#ringAlarm.clear();
   }
 
   /** Posts the request now, also if it is on a relay. A post that still waits for the rate limit serves later calls, too. */
@@ -148,7 +153,7 @@ export class MailJoiner {
     if (joining === null || (joining.requestedAt === 0 && until !== 0 && wallNow() > until)) return;
     this.#alarm.clear();
     greetings.addQueued();
-    await (this.#waiting ??= this.#postOnce(joining));
+    await (this.#queuedPost ??= this.#postOnce(joining));
   }
 
   async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
@@ -156,7 +161,7 @@ export class MailJoiner {
     const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
     let records: readonly Message[] = [];
     const build = (): Promise<OutgoingItem> => {
-      this.#waiting = null;
+      this.#queuedPost = null;
       records = greetings.sign(invite.origin ?? invite.group);
       const signed = state.data.subscriptions[keys.identity.publicKey];
       const request = {
@@ -164,7 +169,7 @@ export class MailJoiner {
         keys: signedMailKeys(keys, network.member),
         isLearner: network.isLearner,
         signed,
-        subscription: signed && admissionOnly(signed),
+        subscription: signed && legacySubscriptionOf(signed),
         greetings: records,
       };
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
@@ -180,8 +185,8 @@ export class MailJoiner {
     this.#hasFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
     this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
-    if (joining.requestedAt === 0) this.#ringDue.clear();
-    this.#ringDue.within(ANSWER_MS);
+    if (joining.requestedAt === 0) this.#ringAlarm.clear();
+    this.#ringAlarm.within(DOORBELL_DELAY_MS);
     joining.requestedAt = wallNow();
     state.changed();
     if (!this.#hasFailed) greetings.markPosted(records.length);
@@ -190,7 +195,7 @@ export class MailJoiner {
 }
 
 /** The subscription as older apps read it in a join request. */
-function admissionOnly({ content, owner }: SignedSubscription): Subscription | undefined {
+function legacySubscriptionOf({ content, owner }: SignedSubscription): Subscription | undefined {
   const subscription = decodeSubscription(encodeUtf8(content), owner);
   if (subscription === null) return undefined;
   const { admitted, navigate, notice, tag, target } = subscription;
@@ -205,7 +210,10 @@ function admissionOnly({ content, owner }: SignedSubscription): Subscription | u
   };
 }
 
-/** The group of a welcome whose sender proves, as in a handshake, an invite chain from the founder of the sought group. */
+/**
+ * Authenticates a welcome and returns its group. Null unless the sender proves, as in a handshake, an invite chain from the founder of
+ * the group with the id `sought`.
+ */
 export function groupOfWelcome(
   { group, sender, welcome }: Letter,
   sought: Uint8Array,

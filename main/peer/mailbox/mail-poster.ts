@@ -76,7 +76,7 @@ export class MailPoster {
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.#run());
   /** The post under way, which may still wait for its relays. */
-  #waiting: {
+  #currentPost: {
     readonly relays: readonly string[];
     /** The group's relays when it began. */
     readonly chosen: readonly string[];
@@ -95,16 +95,19 @@ export class MailPoster {
   /** Something may have become due. */
   wake(): void {
     this.#isWoken = true;
-    if (this.#isMisdirected) this.#waiting?.abort.abort();
+    if (this.#isMisdirected) this.#currentPost?.abort.abort();
     if (this.#running === null && !this.#abort.signal.aborted)
       this.#alarm.set(this.#deps.state.machine.pacing.planAt(monotonicNow()));
   }
 
-  /** Whether that post's relays are out or were replaced meanwhile, while the group has others. It would hold up all later posts. */
+  /**
+   * Whether all relays of the current post are unreachable or have been replaced meanwhile, while the group has other relays. Such a
+   * post would hold up all later ones.
+   */
   get #isMisdirected(): boolean {
     const { roster, viewOf } = this.#deps;
-    if (this.#waiting === null) return false;
-    const [{ chosen, relays }, current] = [this.#waiting, roster.relays];
+    if (this.#currentPost === null) return false;
+    const [{ chosen, relays }, current] = [this.#currentPost, roster.relays];
     const isUsable = (url: string): boolean =>
       (current.includes(url) || !chosen.includes(url)) && viewOf(url).state !== 'out';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
@@ -127,7 +130,7 @@ export class MailPoster {
 
   close(): void {
     this.#abort.abort();
-    this.#waiting?.abort.abort();
+    this.#currentPost?.abort.abort();
     this.#alarm.clear();
   }
 
@@ -189,11 +192,11 @@ export class MailPoster {
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
     const abort = new AbortController();
-    this.#waiting = { relays, chosen: roster.relays, abort };
+    this.#currentPost = { relays, chosen: roster.relays, abort };
     do {
       const event = await postStamped(this.#deps, {
         relays,
-        // Whatever has become due meanwhile takes this place in the queue.
+        // The letter is planned again when it is built, so a text that has become due meanwhile may use this post, at a text's priority.
         priority: () => (this.#isWoken ? 'text' : PRIORITIES[task]),
         signal: abort.signal,
         onFirstCopy: () => {
@@ -209,7 +212,7 @@ export class MailPoster {
       events.at(-1)?.storedAt.length !== 0 &&
       events.length < (built.outgoing?.fragments.length ?? 0)
     );
-    this.#waiting = null;
+    this.#currentPost = null;
     const { outgoing } = built;
     if (outgoing === null) return false;
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());

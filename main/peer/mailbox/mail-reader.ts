@@ -36,7 +36,7 @@ import { now } from './now.ts';
 
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
 const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
-/** Entries for one step of the replica come from one checkpoint; this many checkpoints are tried in a row. */
+/** The most rounds in one call of `adopt`. Each round gives the replica the entries up to one checkpoint. */
 const ADOPTIONS_AT_ONCE = 64;
 
 export interface MailReaderDeps {
@@ -49,7 +49,10 @@ export interface MailReaderDeps {
   readonly roster: Pick<MailRoster, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
-  /** Called with each letter, in the turn in which its records are applied. `isNewest`: it has another member's newest receipt. */
+  /**
+   * Called with each letter, in the same tick in which its records are applied. `isNewest`: the letter has another member's newest
+   * receipt.
+   */
   readonly onLetter: (letter: Letter, isNewest: boolean, postedAt: number) => void;
 }
 
@@ -87,16 +90,17 @@ export class MailReader {
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
     for (const letter of letters) this.#applyLetter(letter);
     this.adopt();
-    this.#applyClaims(letters);
+    this.#applyCheckpoints(letters);
     this.#applyRecords(letters);
-    // The machine learns of the letters in the same turn: a plan that saw the records without their envelopes would post them again.
+    // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
+    // again.
     this.#deps.state.machine.group = this.#deps.roster.view;
     for (const one of kept) this.#noteLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#noteGaps(letters, fresh);
   }
 
-  /** A letter of another fork only announces that fork. */
+  /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
     const { forkOffers, group, state } = this.#deps;
     if (group.current !== null && bytesEqual(letter.group, group.current.id)) return true;
@@ -123,7 +127,10 @@ export class MailReader {
     );
   }
 
-  /** One record that is not as its author wrote it voids the letter, as it would end a connection. */
+  /**
+   * A single record that is not as its author wrote it invalidates the whole letter, as it would end a connection. Also buffers the
+   * letter's entries, which must form a hash chain.
+   */
   #isIntact(letter: Letter): boolean {
     const verifier = this.#deps.group.signatures;
     if (verifier === null || !recordsIn(letter).every((one) => verifier.isIntact(one)))
@@ -154,7 +161,7 @@ export class MailReader {
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
-    for (const claim of this.#claimsIn(letter)) this.#entries.addClaim(claim);
+    for (const claim of this.#checkpointsIn(letter)) this.#entries.addClaim(claim);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
@@ -184,7 +191,7 @@ export class MailReader {
   }
 
   /** The letter's checkpoints, and those among its records. */
-  #claimsIn(letter: Letter): readonly SignedClaim[] {
+  #checkpointsIn(letter: Letter): readonly SignedClaim[] {
     const { state } = this.#deps;
     for (const { by, hash, seq, signature } of letter.checkpoints) {
       if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
@@ -199,7 +206,7 @@ export class MailReader {
     return records.flatMap((record) => {
       const payload =
         record.body[0] === CHECKPOINT && group.isSigned(record) ? payloadOf(record.body) : null;
-      // A record is bound to the history and not to the fork, so it vouches only for what comes before it in the log.
+      // A record's signature is bound to the history and not to one fork, so a CHECKPOINT record counts only for seqs before its own.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
       return isFinal && payload.seq >= (group.current?.roots.fork?.from ?? 0)
@@ -238,7 +245,7 @@ export class MailReader {
   }
 
   /** Each signer's highest checkpoint, without entries: the replica compares it with its own history. */
-  #applyClaims(letters: readonly Letter[]): void {
+  #applyCheckpoints(letters: readonly Letter[]): void {
     const { self } = this.#deps.group;
     const highest = new Map<PeerKey, Extract<Mail, { kind: 'checkpoint' }>>();
     for (const letter of letters) {
@@ -274,7 +281,10 @@ export class MailReader {
     this.#deps.core.drain();
   }
 
-  /** Asks for a refill if something new could not be attached. Without news there is no request, so requests can't loop. */
+  /**
+   * Asks for a refill if a new record or run could not be attached to the log. Letters with nothing new cause no request, so requests
+   * and refills can't loop.
+   */
   async #noteGaps(letters: readonly Letter[], fresh: ReadonlySet<MessageId>): Promise<void> {
     const { core, state, store } = this.#deps;
     const open = [...fresh].filter((id) => core.replica?.pendingMessage(id) === undefined);

@@ -27,7 +27,7 @@ export class MailRoster {
     this.#deps = deps;
   }
 
-  /** Without the replaced ones. */
+  /** The group's current relays, without the replaced ones. */
   get relays(): readonly string[] {
     const { group, members } = this.#deps;
     return group.roster === undefined ? [] : members.mail.relays(group.roster);
@@ -57,7 +57,9 @@ export class MailRoster {
     return this.#published.some(({ member }) => this.isForbiddenBrowser(member.key));
   }
 
-  /** A device for whose key nothing can be sealed counts as none. */
+  /**
+   * The members' devices with published mail keys. A device with a low-order X25519 key is left out, since nothing can be sealed for it.
+   */
   get #published(): readonly MailDevice[] {
     const { group, members } = this.#deps;
     if (group.roster === undefined) return [];
@@ -107,7 +109,7 @@ export class MailRoster {
     };
   }
 
-  /** The current members without a device, other than this peer. */
+  /** The other current members that mail can't reach, because they are not among {@link devices}. */
   get unreachable(): readonly PeerKey[] {
     const { group, members } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);

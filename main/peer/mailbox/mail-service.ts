@@ -93,7 +93,7 @@ export interface MailServiceOwner {
   readonly roster: MailRoster;
   readonly state: MailStore;
   readonly ringing: Ringing;
-  /** This device's push subscription; undefined until the page has looked. */
+  /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
   readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
   readonly onChange: () => void;
@@ -108,7 +108,7 @@ export class MailService {
   readonly #keys: MailIdentity;
   readonly #sealer: Sealer;
   readonly #assembler = new LetterAssembler();
-  readonly #subscription: MailSubscription;
+  readonly #relaySubscription: MailSubscription;
   readonly #pushSubscriptions: SubscriptionStore;
   readonly #reader: MailReader;
   readonly #poster: MailPoster;
@@ -148,7 +148,7 @@ export class MailService {
     const pendingReads = (): PendingReads | undefined => presence?.pendingReads?.();
     this.#pendingReads = JSON.stringify(pendingReads());
     const composer = new LetterComposer({ ...deps, pendingReads, readTo, roster, state });
-    this.#subscription = new MailSubscription({
+    this.#relaySubscription = new MailSubscription({
       machine: state.machine,
       relays,
       onItem: (item) => this.#receive(item),
@@ -239,7 +239,7 @@ export class MailService {
 
   /** A relay counts as read only once its mail is applied: that mail may meet the need that a post is planned for. */
   #viewOf(relay: string): RelayView {
-    const view = this.#subscription.viewOf(relay);
+    const view = this.#relaySubscription.viewOf(relay);
     return view.state === 'read' && this.#hasUnapplied ? { ...view, state: 'unread' } : view;
   }
 
@@ -255,7 +255,7 @@ export class MailService {
   }
 
   get relays(): readonly RelayStatus[] {
-    return this.#subscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
+    return this.#relaySubscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
   /** See `MailboxStatus.isUnanswered`. */
@@ -273,7 +273,10 @@ export class MailService {
     if (!this.#isClosed) this.#alarm.set(monotonicNow() + REFRESH_MS);
   }
 
-  /** The user has read on. With a quorum, pending messages soon have numbers, and the state machine sees to the receipt. */
+  /**
+   * The user's read mark has advanced. Without a quorum, reading a pending message makes a receipt due here. With one, the message soon
+   * gets a seq, and the state machine makes the receipt due.
+   */
   noteReadMark(): void {
     const { roster, state } = this.#owner;
     const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
@@ -308,7 +311,7 @@ export class MailService {
 
   async #flushLetters(): Promise<void> {
     await this.#deps.outbox.settled();
-    // What a sole voter has written is final then, and takes one letter.
+    // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await this.#deps.core.durable();
     this.#deps.core.drain();
     await this.#joiner?.flush();
@@ -330,7 +333,7 @@ export class MailService {
     this.#teasers.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
-    this.#subscription.close();
+    this.#relaySubscription.close();
     await this.#owner.state.save();
   }
 
@@ -344,9 +347,9 @@ export class MailService {
   #subscribe(): void {
     const { roster, state } = this.#owner;
     const welcomeTag = this.#welcomeTag;
-    const wasSynced = this.#subscription.isSynced;
+    const wasSynced = this.#relaySubscription.isSynced;
     state.machine.group = roster.view;
-    this.#subscription.update({
+    this.#relaySubscription.update({
       relays: [...new Set([...state.machine.relays, ...(state.data.joining?.relays ?? [])])],
       authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
       tags: [
@@ -359,7 +362,7 @@ export class MailService {
       welcome: welcomeTag,
     });
     this.#signalling?.refresh();
-    if (wasSynced && !this.#subscription.isSynced)
+    if (wasSynced && !this.#relaySubscription.isSynced)
       this.#collectUntil ??= monotonicNow() + BACKLOG_MS;
   }
 
@@ -376,13 +379,14 @@ export class MailService {
       else this.#welcomes.add(item, null);
       return;
     }
-    // A welcome's tag is read from its beginning, and anybody can post under it.
+    // Events under this device's welcome tag hold no cursor back: that tag is always read from its beginning, and any stranger can post
+    // under it.
     if (item.tag === null || item.tag !== this.#welcomeTag) machine.cursors.hold(item);
     const received = this.#assembler.add(item, opened.value);
     if (received === null) return;
     machine.cursors.release(received.events);
     const { recipients, sender, sentAt, welcome } = received.letter;
-    // A welcome is valid under a tag only, and nothing else is valid there.
+    // A welcome must have a tag, and any other letter must have none.
     if ((welcome === null) !== (item.tag === null)) return;
     if (sender.key === this.#deps.group.self && this.#poster.hasWritten(sentAt)) return;
     const isSought = welcome === null || item.tag === this.#welcomeTag;
@@ -390,13 +394,16 @@ export class MailService {
       if (this.#reader.isFromMember(received)) this.#welcomes.add(item, received);
       return;
     }
-    // A further welcome for this device counts as an ordinary letter: its sender has missed that this one is in.
+    // A welcome for this device after it has joined counts as an ordinary letter: its sender has missed the join.
     const letter = isSought ? received.letter : { ...received.letter, welcome: null };
     this.#signalling?.noteActivity();
     if (this.#inbox.push({ ...received, letter }) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
 
-  /** The sender did not know this device's keys yet. Each such envelope asks for one refill. */
+  /**
+   * Handles a member's envelope that has no box for this device, because the sender did not know its keys yet. Each such envelope makes
+   * this device ask for a refill once.
+   */
   #onLeftOut({ author, createdAt }: RelayItem): void {
     const { roster, state } = this.#owner;
     const sender = roster.others.find(({ nostr }) => nostr === author);
@@ -424,7 +431,12 @@ export class MailService {
     this.#subscribe();
     onChange();
     const until = this.#collectUntil;
-    if (until !== null && !isForced && !this.#subscription.isSynced && monotonicNow() < until) {
+    if (
+      until !== null &&
+      !isForced &&
+      !this.#relaySubscription.isSynced &&
+      monotonicNow() < until
+    ) {
       this.#alarm.set(until);
       return;
     }
@@ -436,14 +448,15 @@ export class MailService {
       state.machine.cursors.save();
       state.changed();
     }
-    this.#welcomes.report(this.#subscription.isSynced);
+    this.#welcomes.report(this.#relaySubscription.isSynced);
     this.#hasUnapplied = this.#inbox.length > 0;
     if (!this.#hasUnapplied) this.#bans.report();
     if (this.#deps.core.replica === null) {
-      this.#joiner?.noteUnanswered(this.#subscription.isSynced);
+      this.#joiner?.noteUnanswered(this.#relaySubscription.isSynced);
       return;
     }
-    // New keys have widened the subscription. Their mail may revoke an invite, or belong before a number is given.
+    // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
+    // before this peer assigns any seq.
     if (this.#collectUntil !== null && !isForced) {
       this.wake();
       return;
@@ -497,7 +510,8 @@ export class MailService {
     this.#joiner = null;
     if (roster.relays.length === 0) return;
     this.#pushSubscriptions.prune();
-    // A letter may have brought back a version that this device has lost.
+    // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
+    // supersede.
     this.renewSubscription();
     if (own !== null) state.data.joining = null;
     else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {

@@ -170,7 +170,10 @@ function fresh(
   };
 }
 
-/** What an older version has posted counts as gone until a relay serves it, which the first read asks all of them to do. */
+/**
+ * Converts the file of an older version. The records that it has posted count as no longer stored until a relay serves them, and the
+ * first read asks every relay for them.
+ */
 function migrated({ posted: times, ...stored }: Stored): MailData {
   const members = Object.entries(stored.members).map(
     ([who, { hasConnected, isIn, ...known }]): [PeerKey, Correspondent] => [

@@ -64,7 +64,7 @@ export class Mailbox {
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
   #readTimer: Timer | null = null;
-  #subscription: Subscription | null | undefined;
+  #pushSubscription: Subscription | null | undefined;
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #isClosed = false;
@@ -136,7 +136,7 @@ export class Mailbox {
 
   /** See `Push.publish`. */
   setSubscription(subscription: Subscription | null): void {
-    this.#subscription = subscription;
+    this.#pushSubscription = subscription;
     this.#service?.renewSubscription();
   }
 
@@ -162,10 +162,10 @@ export class Mailbox {
   }
 
   deliveries(): readonly MailDelivery[] {
-    return this.#claims().deliveries;
+    return this.#deliveryReport().deliveries;
   }
 
-  #claims(): Claims {
+  #deliveryReport(): Claims {
     const machine = this.#state?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
     machine.group = this.#roster.view;
@@ -231,7 +231,7 @@ export class Mailbox {
     this.#report();
   }
 
-  /** Called after the log is replayed and before the replica starts. Resolves with whether that has to wait for its mail. */
+  /** Called after the log is replayed and before the replica starts. Resolves with whether the replica has to wait for its mail. */
   async open(): Promise<boolean> {
     const { group, invite, options, store } = this.#deps;
     const inviteRelays = group.current === null ? (invite?.relays ?? []) : [];
@@ -292,14 +292,15 @@ export class Mailbox {
   /** Called after each turn of the replica. */
   afterTurn({ delivered, events, status }: Ready): void {
     if (this.#deps.members.mail.isEmpty && this.#state === null) return;
-    // Commands decide by the state, so it can't wait for the service's next refresh. A welcome changes nothing in `Ready`.
+    // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
+    // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (delivered.length === 0 && events.length === 0 && status === null) return;
     const service = this.#service;
     const deliveries = this.#state?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of delivered) {
-      if (entry.kind === 'voters') this.#vouchFor(entry);
+      if (entry.kind === 'voters') this.#checkpointNewVoters(entry);
       else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
     }
     const data = this.#state?.data;
@@ -321,8 +322,11 @@ export class Mailbox {
     this.#state.changed();
   }
 
-  /** A reader of mail trusts only voters that it knows, so the leader signs each voter set that has a new one. */
-  #vouchFor(entry: Entry): void {
+  /**
+   * A reader of mail trusts only the checkpoints of voters that it knows. So the leader writes a CHECKPOINT record for each voter set
+   * that adds a voter.
+   */
+  #checkpointNewVoters(entry: Entry): void {
     const { group, outbox } = this.#deps;
     const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
     for (const { key } of fresh) this.#voters.add(key);
@@ -365,8 +369,8 @@ export class Mailbox {
   }
 
   /**
-   * After damage to its state, a device uses the mailbox only if its published keys show that it did before. No option
-   * overrides an admin's later choice.
+   * Restores cautious settings after `mailbox.json` was damaged. The device takes part only if its published keys show that it did
+   * before. The options' `choose` lists count as applied, so that they can't override an admin's later choice.
    */
   #recover(state: MailStore, damage: PeerError): void {
     const { group, lifecycle, members, options } = this.#deps;
@@ -417,7 +421,7 @@ export class Mailbox {
       ringing,
       roster: this.#roster,
       state,
-      subscription: () => this.#subscription,
+      subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
       onRead: () => this.#onRead(),
     };
@@ -451,7 +455,7 @@ export class Mailbox {
   #report(): void {
     const { core, lifecycle, status } = this.#deps;
     if (this.#isClosed) return;
-    const { deliveries, unposted } = this.#claims();
+    const { deliveries, unposted } = this.#deliveryReport();
     this.#status = this.#currentStatus(unposted);
     const before = this.#reported;
     this.#reported = {

@@ -16,11 +16,11 @@ export interface PendingClaim {
 }
 
 export interface Doorbells {
-  /** Changes when the user's doorbell has to be made again. Null unless a phone of the user wants to ring. */
+  /** A string that changes whenever the user's doorbell has to be made again. Null unless one of the user's phones wants to be rung. */
   readonly source: () => string | null;
-  /** For an invite with this end. */
+  /** Makes a doorbell for an invite that expires at `inviteUntil`, or never if that is 0. */
   readonly make: (inviteUntil: number) => Doorbell | null;
-  /** Whether the push service has taken it. */
+  /** Sends a doorbell's push, and resolves with whether the push service has accepted it. */
   readonly ring: (doorbell: Doorbell) => Promise<boolean>;
 }
 

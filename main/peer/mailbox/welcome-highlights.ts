@@ -171,7 +171,10 @@ class RecordIndex {
     return entry ?? unnumbered.find(({ id }) => id === message);
   }
 
-  /** The record behind a part of the status; empty if it is newer than the scope. */
+  /**
+   * The last signed group-info record that `matches` and, if given, has the author and time of `made`. Returns a list of one, or an
+   * empty list if that record is newer than the scope.
+   */
   lastInfo(matches: (change: InfoChange) => boolean, made?: Attribution): readonly Message[] {
     const { isSigned, personOf } = this.#deps.group;
     const isMade = ({ author, sentAt }: Message): boolean =>

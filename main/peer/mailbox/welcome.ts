@@ -108,7 +108,10 @@ export async function ownDirectory(
   return records.filter((one) => !isVoidAdmission(one, deps.group)).map(messageOf);
 }
 
-/** The joining peer lacks the revocation that has voided it, and would seal its letters for a non-member. */
+/**
+ * Whether a record is a void admission, which a welcome must leave out. The joining peer lacks the revocation that voided it, and would
+ * seal its letters for a non-member.
+ */
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
   return (
@@ -171,7 +174,7 @@ async function newestRecords(
     NEWEST_ENTRIES_MAX,
   );
   const ids = new Set(chosen.map(({ id }) => id));
-  // A chosen list has its current picks already. Any other could seat a member who has left.
+  // A list in `chosen` already comes with its current picks. Any other pick could give a seat to a member who has left.
   const isCovered = ({ body, id }: Message): boolean => {
     const payload = payloadOf(body);
     return ids.has(id) || (payload.kind === 'pick' && ids.has(payload.message));

@@ -22,7 +22,10 @@ export interface DoorbellsDeps extends Pick<SubscribersDeps, 'group' | 'status'>
 }
 
 export function createDoorbells({ group, mail, status, transport }: DoorbellsDeps): Doorbells {
-  /** Any of the user's phones can admit, also with an invite that their computer has made. */
+  /**
+   * The subscription of the first of the user's phones that wants a doorbell. Any of them can admit a joining peer, even with an invite
+   * that the user's computer has made.
+   */
   function ownSubscription(): Subscription | null {
     // A direct chat's acceptance has its own push.
     if (group.roster?.direct) return null;

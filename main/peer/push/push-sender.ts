@@ -132,7 +132,7 @@ export class PushSender implements Ringing {
       ([key]) => !(key in this.#mail.subscriptions),
     );
     if (!this.canRing || sealed.length === 0) return;
-    // An author's computer that was on before this one has rung for its text.
+    // A text that one of these computers wrote before this peer started is skipped: its author has rung for it.
     const computers = new Set(sealed.flatMap(([, { recipients }]) => recipients));
     const at = now();
     const fresh = records.filter(
@@ -223,7 +223,7 @@ export class PushSender implements Ringing {
     const { direct, groupName, members } = this.#deps.status.current();
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
     const payload = payloadOfRing(ring, { author, groupName, isDirect: direct !== undefined });
-    // Equal for all senders, and meaningless to the push service.
+    // The push topic is a keyed hash of the chat, so it is equal for all senders and meaningless to the push service.
     const chat = shown.kind === 'direct' ? shown.news.chat : tag;
     const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(chat))).slice(0, 32);
     return { target, payload, topic, page: navigate };

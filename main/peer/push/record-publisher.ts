@@ -1,6 +1,6 @@
 /**
- * Keeps a browser's subscription in a PUSH record, for the computers that letters can't bring it to: those with an older app, or
- * all if the page has no forwarder. A member may be serving such a page, which then reaches no relay.
+ * Keeps a browser's subscription in a PUSH record, for the computers that can't get it from letters. Those are the computers with an
+ * older app or, if the page has no forwarder, all of them: such a page may be served by a member, and then reaches no relay.
  */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';

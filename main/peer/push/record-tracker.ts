@@ -71,7 +71,10 @@ export class RecordTracker {
     return this.#facts.get(id)?.sources.has('letter') === true;
   }
 
-  /** Whether a device has a record, given how far it has the log, and its head for the record's author. */
+  /**
+   * Whether a device holds the record `id`. The device has the log up to `seen`, and `head` is its receipt's range for the record's
+   * author.
+   */
   isCovered(id: MessageId, seen: Seq, head: Head | undefined): boolean {
     if ((this.#facts.get(id)?.seq ?? Infinity) <= seen) return true;
     let at: MessageId | null | undefined = head?.last;

@@ -22,7 +22,7 @@ export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members
 export class Subscribers {
   /** The subscriptions in join requests. An older app's page has no other until it is opened again. */
   readonly requested = new Map<PeerKey, Subscription>();
-  /** The subscriptions that their push service has ended, or that name none. */
+  /** The subscriptions that can't be used: the push service has ended them, or their endpoint or keys are not acceptable. */
   readonly ended = new WeakSet<Subscription>();
   readonly #deps: SubscribersDeps;
   readonly #decoded = new WeakMap<SignedSubscription | SealedSubscription, Subscription | null>();

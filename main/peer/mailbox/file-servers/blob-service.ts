@@ -70,7 +70,10 @@ export class BlobService implements FileMailer {
   #reportedStatus = '';
   /** The files that this device had at the last step; null before the first. */
   #had: ReadonlySet<MessageId> | null = null;
-  /** Counts the calls of `announce`, and how many of them the last letter that was composed and the last that was posted cover. */
+  /**
+   * `made` counts the calls of `announce`. `composed` and `posted` are how many of them the last composed and the last posted letter
+   * cover.
+   */
   readonly #news = { made: 0, composed: 0, posted: 0 };
   #hasReadMail = false;
   #isClosed = false;
@@ -158,7 +161,7 @@ export class BlobService implements FileMailer {
     this.#wakeWithin(0);
   }
 
-  /** `isNewest`: it is another member's letter, and none of its later ones has been read. */
+  /** Applies a letter's blob section. `isNewest`: the letter is another member's, and no later letter of that member has been read. */
   onLetter(letter: Letter, isNewest: boolean): void {
     this.#historyLoader.onLetter(letter);
     this.#historySender.onOffer(letter);
@@ -215,7 +218,7 @@ export class BlobService implements FileMailer {
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
   }
 
-  /** Runs the uploads and deletions that are due, and resolves with whether that may have made a letter due. It needs a timeout. */
+  /** Runs the uploads and deletions that are due, and resolves with whether that may have made a letter due. The caller needs a timeout. */
   async flush(): Promise<boolean> {
     await this.#attaching;
     const { receipt } = this.#deps.state.data;

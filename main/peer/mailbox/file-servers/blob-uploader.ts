@@ -42,8 +42,8 @@ export class BlobUploader {
   }
 
   /**
-   * Checks what the servers have, and uploads the rest. They take turns, so that a slow uplink completes one copy early. The next
-   * one also starts when a server stalls. Resolves with whether there are enough copies.
+   * Checks which parts the servers have, and uploads the rest. It uploads to one server after another, so that a slow uplink completes
+   * one copy early; the next one also starts when a server stalls. Resolves with whether there are enough copies.
    */
   async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
     const { isClosed, roster, state } = this.#context;

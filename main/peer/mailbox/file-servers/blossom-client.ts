@@ -97,7 +97,7 @@ export class BlossomClient {
     return crypto.timingSafeEqual(served, part) ? 'keeps' : 'dropping';
   }
 
-  /** Resolves with whether the server has answered for good. It may keep the part all the same. */
+  /** Resolves with whether the server's response is definitive, so that no retry is needed. The server may keep the part all the same. */
   async delete(server: string, hash: string): Promise<boolean> {
     const answer = await this.#authorised(server, hash, { method: 'DELETE', headers: {} });
     return typeof answer !== 'string' && !isTransient(answer.status);
@@ -124,7 +124,10 @@ export class BlossomClient {
     return typeof answer === 'string' || isTransient(answer.status) ? null : answer.body;
   }
 
-  /** Sends a signed request. After a refusal, which may be due to a wrong clock, it retries with the server's time, or a wide margin where a page can't see that. */
+  /**
+   * Sends a signed request. A 400 or 401 may be due to a wrong clock, so it is retried once with the server's time. If that time is
+   * unknown, as it may be in a browser, the retry uses a token with a wide validity margin.
+   */
   async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
     const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${hash}`));

@@ -33,7 +33,7 @@ export class FileLoader {
   readonly #deps: FileLoaderDeps;
   /** By digest. */
   readonly #failures = new Map<string, 'gone' | 'unreachable'>();
-  /** The requests that a letter has been made due for in this run. */
+  /** The missing files, by `shortIdOf`, for which `announce` has been called in this run. */
   readonly #announced = new Set<number>();
 
   constructor(deps: FileLoaderDeps) {

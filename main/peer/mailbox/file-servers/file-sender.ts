@@ -75,10 +75,11 @@ export class FileSender {
     if (file.author !== self || !isRecent(file)) return null;
     const keys = roster.others.map(({ member }) => member.key);
     const receivedBy = keys.filter((key) => this.#has(key, file));
-    const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#isAble(key));
+    const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
     const copies = this.#copiesOf(file);
     const isShort = copies < uploader.copiesNeeded;
-    const isDue = this.#isLacked(file, this.#absent) && (isShort || !this.#hasPointerLeft(file));
+    const isDue =
+      this.#isLacked(file, this.#absent) && (isShort || !this.#isPointerPublished(file));
     if (!isDue)
       return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
     if (isShort && this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
@@ -154,10 +155,10 @@ export class FileSender {
   get #absent(): readonly PeerKey[] {
     return this.#deps.roster.absent
       .map(({ member }) => member.key)
-      .filter((key) => this.#isAble(key));
+      .filter((key) => this.#supportsBlobs(key));
   }
 
-  #isAble(device: PeerKey): boolean {
+  #supportsBlobs(device: PeerKey): boolean {
     return deviceIn(this.#deps.state.data.blobs, device).isAble !== false;
   }
 
@@ -195,7 +196,8 @@ export class FileSender {
     const { directory, self, uploader, wakeWithin } = this.#deps;
     const upload = this.#uploadOf(file);
     if (upload !== undefined) {
-      // Later, a missing second copy waits for the next check: each try at a refusing server costs a part's traffic.
+      // After the author's first hour, a missing second copy waits for the next check: each try at a refusing server costs a part's
+      // traffic.
       const isNew = file.author === self && ageOf(file.sentAt) < HOUR_MS;
       const isShort = this.#copiesOf(file) < (isNew ? uploader.copiesNeeded : 1);
       return isShort || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
@@ -215,8 +217,8 @@ export class FileSender {
     );
   }
 
-  /** Until its pointer is on a relay or with another member, no device can find a blob. */
-  #hasPointerLeft({ message }: SentFile): boolean {
+  /** Whether the blob's pointer has reached a relay or another member. Until then, no other device can find the blob. */
+  #isPointerPublished({ message }: SentFile): boolean {
     const { directory, self, state } = this.#deps;
     const id = directory.pointersTo(message, self)[0]?.record.id;
     if (id === undefined) return false;
@@ -248,7 +250,7 @@ export class FileSender {
     });
     if (upload.checkedAt !== checkedAt) {
       upload.servedWant = wantedAt;
-      // A letter makes the device that has asked try again.
+      // The device that asked for the file retries its download when it gets a new letter.
       if (wantedAt > 0 && upload.sentTo.length > 0) announce();
     }
     return (await pointing) !== false && isStored;

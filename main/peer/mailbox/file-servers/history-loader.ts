@@ -176,7 +176,10 @@ export class HistoryLoader {
     return { claims: claims.filter((one) => voters.has(one.by) || core.isBound(one.by)), ends };
   }
 
-  /** An empty log knows no voters. It believes the founder, and the members that its welcome came from or named as signers. */
+  /**
+   * Whether a checkpoint by `signer`, in an offer from `sender`, can be trusted. An empty log knows no voters, so then one of the two
+   * must be the founder, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
+   */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
     const { core, group, state } = this.#deps;
     const anchors = [group.current?.roots.founder, ...state.data.blobs.welcomedBy];
@@ -210,8 +213,9 @@ export class HistoryLoader {
   }
 
   /**
-   * A checkpoint covers every earlier hash of its chain. The replica accepts such a hash only in the name of a voter that it knows at
-   * that point, and the signer may have become one later. After a fork there may be none until a later part.
+   * Commits entries that a trusted checkpoint covers, by giving the replica an intermediate checkpoint for the last of them. That is
+   * sound, because a checkpoint covers every earlier hash of its chain. It is attributed to any voter that the replica trusts at this
+   * point, since the real signer may have become a voter only later. After a fork there may be no such voter until a later part.
    */
   #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
     const { core } = this.#deps;

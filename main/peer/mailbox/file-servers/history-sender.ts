@@ -47,10 +47,13 @@ export interface HistorySenderDeps extends BlobContext {
 export class HistorySender {
   readonly jobs: JobPool;
   readonly #deps: HistorySenderDeps;
-  /** When it is this device's turn to meet a need that all members see; null while there is none. */
+  /**
+   * When this device may seal a history. All members see the same need, so their starts are staggered. Null while no device needs a
+   * history.
+   */
   #turnAt: number | null = null;
   /** The last letter that was made due for its checkpoint. */
-  #shared = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
+  #lastCheckpointLetter = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
 
   constructor(deps: HistorySenderDeps) {
     this.#deps = deps;
@@ -125,11 +128,14 @@ export class HistorySender {
     else wakeWithin(this.#turnAt - monotonicNow());
   }
 
-  /** Only letters carry checkpoints, and a connected phone needs one to pass the history on later. */
+  /**
+   * Makes a letter due for connected devices without a vote, such as phones. They need a checkpoint to pass the history on later, and
+   * only letters carry checkpoints.
+   */
   #shareCheckpoint(isFlushing: boolean): void {
     const { announce, core, roster, self } = this.#deps;
     if (!core.isBound(self) || !roster.isPoster) return;
-    const [{ absent, others }, { at, seq, to }] = [roster, this.#shared];
+    const [{ absent, others }, { at, seq, to }] = [roster, this.#lastCheckpointLetter];
     const phones = others
       .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
@@ -138,7 +144,11 @@ export class HistorySender {
     if (!phones.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
       return this.#deps.wakeWithin(CHECKPOINT_MS);
-    this.#shared = { seq: this.#commit, at: monotonicNow(), to: new Set([...to, ...phones]) };
+    this.#lastCheckpointLetter = {
+      seq: this.#commit,
+      at: monotonicNow(),
+      to: new Set([...to, ...phones]),
+    };
     announce();
   }
 
@@ -159,7 +169,10 @@ export class HistorySender {
     return this.#deps.state.data.blobs.histories.find(({ offer }) => offer !== null);
   }
 
-  /** A device without a vote can't sign a checkpoint, so its history ends at one that it holds. */
+  /**
+   * The absent devices for which this peer should seal a history now. A peer without a vote can't sign a checkpoint, so the history that
+   * it can offer ends at the newest checkpoint that it holds.
+   */
   get #dueDevices(): readonly PeerKey[] {
     const { core, roster, self, state } = this.#deps;
     const { blobs } = state.data;
@@ -179,7 +192,7 @@ export class HistorySender {
   #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
       this.#commitOf(key) < seq && deviceIn(this.#deps.state.data.blobs, key).isAble !== false;
-    // Until the announcement this disk has both the blob and its key.
+    // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
   }
@@ -224,7 +237,10 @@ export class HistorySender {
     return true;
   }
 
-  /** Uploads a history, or checks an announced one. An announced history has no spool, so if the servers have lost it, a new one is sealed. */
+  /**
+   * Uploads a history, or checks that the servers still have an announced one. An announced history is no longer spooled, so if the
+   * servers have lost it, a new one is sealed.
+   */
   async #upload(history: OwnHistory): Promise<boolean> {
     const { isClosed, spool, state, uploader, wakeWithin } = this.#deps;
     const { parts } = history.upload;

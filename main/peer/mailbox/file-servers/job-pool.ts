@@ -44,7 +44,10 @@ export class JobPool {
     this.#foreground.delete(key);
   }
 
-  /** Starts `job` if it may run now. It resolves with whether it has succeeded. Changed `inputs` end a backoff. */
+  /**
+   * Starts `job`, unless the pool is full or this key is running or backing off. `job` resolves with whether it has succeeded. `inputs`
+   * describes what the job depends on: a changed value ends the backoff.
+   */
   offer(key: string, inputs: string, job: () => Promise<boolean>): void {
     const { log, wakeWithin } = this.#owner;
     const isFull = this.#foreground.size >= FOREGROUND_MAX || this.#running.size >= RUNNING_MAX;

@@ -38,7 +38,7 @@ export async function fetchPages(
   return true;
 }
 
-/** Pages overlap by a second, because the limit may cut one in two. */
+/** The filters for the next pages. Pages overlap by a second, because the limit may have cut off some events of a page's oldest second. */
 function pagesAfter(
   filters: readonly BacklogFilter[],
   oldest: ReadonlyMap<BacklogFilter, number>,
@@ -48,7 +48,7 @@ function pagesAfter(
     return until === undefined || until === filter.until ? filter : { ...filter, until };
   });
   if (next.some((filter, index) => filter !== filters[index])) return [next];
-  // The overlaps alone fill the page.
+  // No filter has advanced: the overlapping seconds alone fill the page. Query the filters in two halves.
   const half = Math.floor(next.length / 2);
   if (half > 0) return [next.slice(0, half), next.slice(half)];
   // Nostr can't page within a second.

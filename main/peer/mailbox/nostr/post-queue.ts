@@ -1,4 +1,6 @@
-/** Hands the relays' tokens to waiting posts by priority, and sends each event to two addresses. */
+/**
+ * Hands the tokens of the relays' rate limits to waiting posts by priority, and sends each event to two relays with different addresses.
+ */
 import { crypto } from '#platform/crypto';
 import { COPIES } from '../../../../shared/mailbox/state.ts';
 import { Alarm } from '../../clock.ts';
@@ -16,7 +18,10 @@ const RANKS: Readonly<Record<PostPriority, number>> = {
   receipt: 4,
 };
 
-/** Offers leave this many tokens to texts: a page repeats them in each of its groups, also when no computer is on to answer. */
+/**
+ * WebRTC offers leave this many tokens to texts: a page repeats its offers in each of its groups, even when no computer is online to
+ * answer.
+ */
 const OFFER_RESERVE = 2;
 
 interface WaitingPost {
@@ -28,19 +33,23 @@ interface WaitingPost {
 export class PostQueue {
   /** In order of arrival. */
   readonly #waiting = new Set<WaitingPost>();
-  /** The number of the last token that each relay gave, for round-robin. It starts random and negative. */
-  readonly #lastTurns = new Map<RelayConnection, number>();
+  /**
+   * For round-robin: the serial number of the last token taken from each relay. An unused relay has a random negative number, so it goes
+   * first.
+   */
+  readonly #lastSerials = new Map<RelayConnection, number>();
   /** Each relay's latest write. The next one waits for it, so that a burst stops at the first refusal. */
   readonly #writes = new Map<RelayConnection, Promise<boolean>>();
   readonly #alarm = new Alarm(() => this.#dispatch());
-  #turn = 0;
+  #serial = 0;
   #isDispatchDue = false;
   #isClosed = false;
 
   async post(request: PostRequest, relays: readonly RelayConnection[]): Promise<PostResult | null> {
     if (this.#isClosed || request.signal.aborted) return null;
     for (const relay of relays)
-      if (!this.#lastTurns.has(relay)) this.#lastTurns.set(relay, -crypto.randomInt(1, 2 ** 30));
+      if (!this.#lastSerials.has(relay))
+        this.#lastSerials.set(relay, -crypto.randomInt(1, 2 ** 30));
     const releases = relays.map((relay) => relay.retain());
     const withdraw = (): void => this.dispatchSoon();
     request.signal.addEventListener('abort', withdraw);
@@ -110,12 +119,12 @@ export class PostQueue {
   ): RelayConnection[] {
     return relays
       .filter((relay) => relay.session !== null && relay.limiter.tokens > reservedAt(relay))
-      .toSorted((a, b) => (this.#lastTurns.get(a) ?? 0) - (this.#lastTurns.get(b) ?? 0));
+      .toSorted((a, b) => (this.#lastSerials.get(a) ?? 0) - (this.#lastSerials.get(b) ?? 0));
   }
 
   #takeToken(relay: RelayConnection): void {
     relay.limiter.take();
-    this.#lastTurns.set(relay, ++this.#turn);
+    this.#lastSerials.set(relay, ++this.#serial);
   }
 
   async #send(
@@ -139,7 +148,7 @@ export class PostQueue {
     /** The addresses that hold a copy, or are being given one. */
     const taken = new Set(targets.map(({ url }) => addressOf(url)));
     let copies = 0;
-    const place = async (relay: RelayConnection): Promise<string[]> => {
+    const writeCopy = async (relay: RelayConnection): Promise<string[]> => {
       const previous = this.#writes.get(relay) ?? Promise.resolve(true);
       const written = previous.then(() => write(relay, event, signer));
       this.#writes.set(relay, written);
@@ -157,9 +166,9 @@ export class PostQueue {
       tried.add(substitute);
       taken.add(addressOf(substitute.url));
       this.#takeToken(substitute);
-      return place(substitute);
+      return writeCopy(substitute);
     };
-    const holders = new Set((await Promise.all(targets.map(place))).flat());
+    const holders = new Set((await Promise.all(targets.map(writeCopy))).flat());
     return {
       id: event.id,
       storedAt: relays.map(({ url }) => url).filter((url) => holders.has(url)),

@@ -1,4 +1,7 @@
-/** The requests and replies on one socket: publishing, queries, live subscriptions and AUTH. Every request settles when it ends. */
+/**
+ * The requests and replies on one socket: publishing, queries, live subscriptions and AUTH. When the session ends, every open request
+ * settles.
+ */
 import type { Timer } from '#platform/runtime';
 import type { WebSocketEnd } from '#platform/websocket';
 import { Alarm, monotonicNow } from '../../clock.ts';
@@ -155,7 +158,9 @@ export class RelaySession {
     void this.holds('0'.repeat(64), 'read-back');
   }
 
-  /** Charges a forgery to the relay's budget. */
+  /**
+   * Checks an event's id and signature. A forged event is charged to the relay's read budget, and ends the session once that is used up.
+   */
   verify(event: NostrEvent): boolean {
     if (isAuthentic(event)) return true;
     if (!this.#endpoint.budget.allowsForgery()) this.close('forgeries');

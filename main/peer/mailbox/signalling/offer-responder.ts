@@ -23,7 +23,10 @@ const TURN_MS = 3_000;
 const ANSWER_MS = 13_000;
 /** A new subscription looks back this far, for an offer that has overtaken it. */
 const LOOK_BACK_MS = 5_000;
-/** Answers go before all mail, so no source may use up a relay's rate. All holders of invites are one source. */
+/**
+ * Answers have priority over all mail, so no source of offers may use up a relay's rate limit. All holders of invites count as one
+ * source.
+ */
 const STRANGER_LIMITS = { capacity: 5, rate: 2 / 60 };
 const MEMBER_LIMITS = { capacity: 4, rate: 1 / 60 };
 const STRANGERS = 'invited';

@@ -51,10 +51,10 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
         ? rendezvousOf(invite.group, invite.ticket.invite.key)
         : null,
     openInvites: () => {
-      const { current, roster: admittedDevices } = group;
-      if (current === null || admittedDevices === undefined) return [];
-      return [...admittedDevices.invites.values()]
-        .filter((one) => isInviteUsable(one, wallNow()) && admittedDevices.isMember(one.maker))
+      const { current, roster: groupRoster } = group;
+      if (current === null || groupRoster === undefined) return [];
+      return [...groupRoster.invites.values()]
+        .filter((one) => isInviteUsable(one, wallNow()) && groupRoster.isMember(one.maker))
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(current.id, key));
     },
