@@ -100,9 +100,9 @@ export function dhtKeyOf({ host }: Address): string | null {
   return DHT_HOST.exec(host)?.[1] ?? null;
 }
 
-/** Whether `[ID:]HOST:PORT` is a DHT address. */
-export function hasDhtAddress(place: string): boolean {
-  return parseAddressList(place).some((address) => dhtKeyOf(address) !== null);
+/** Whether a comma-separated list of `[ID:]HOST:PORT` contains a DHT pseudo-address. */
+export function hasDhtAddress(addressList: string): boolean {
+  return parseAddressList(addressList).some((address) => dhtKeyOf(address) !== null);
 }
 
 /** Concatenates two address lists. If the result is too long, the last addresses of `first` are dropped. */
@@ -121,7 +121,7 @@ export function isOwnAddress(
   machine: readonly string[],
 ): boolean {
   if (address.port !== listening.port) return false;
-  const [host, own] = [numeric(address.host), numeric(listening.host)];
+  const [host, own] = [resolveLocalhost(address.host), resolveLocalhost(listening.host)];
   if (host === own || isEveryInterface(host)) return true;
   return isEveryInterface(own) && (/^127\.|^::1$/.test(host) || machine.includes(host));
 }
@@ -131,12 +131,12 @@ export function isLoopbackHost({ host }: Pick<Address, 'host'>): boolean {
   return /^(?:127\.|::1$|localhost$)/.test(host);
 }
 
-/** Whether this machine still has the local address of a socket. */
+/** Whether `host`, the local address of a socket, still belongs to this machine. `machine`: this machine's addresses. */
 export function isLocalAddress(host: string, machine: readonly string[]): boolean {
   const bare = host.replace(/^::ffff:/, '');
   return /^127\.|^::1$|^fe80:/.test(bare) || machine.includes(bare);
 }
 
-function numeric(host: string): string {
+function resolveLocalhost(host: string): string {
   return host === 'localhost' ? '127.0.0.1' : host;
 }

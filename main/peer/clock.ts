@@ -19,16 +19,16 @@ export function wallNow(): number {
 }
 
 /**
- * A reschedulable timer. Postponing it is free: it fires early once, and the owner sets it again. That is cheaper than
- * a new timer for every message.
+ * A reschedulable timer. A later deadline does not move it: it fires at the earlier one, and its owner then sets it again. That
+ * is cheaper than a new timer for every message.
  */
 export class Alarm {
-  readonly #ring: () => void;
+  readonly #onFire: () => void;
   #timer: Timer | null = null;
   #at = Number.POSITIVE_INFINITY;
 
-  constructor(ring: () => void) {
-    this.#ring = ring;
+  constructor(onFire: () => void) {
+    this.#onFire = onFire;
   }
 
   /** Fires at monotonic time `at`, or earlier if it is already set to an earlier time. */
@@ -39,7 +39,7 @@ export class Alarm {
     this.#timer = setTimeout(
       () => {
         this.#timer = null;
-        this.#ring();
+        this.#onFire();
       },
       Math.max(0, Math.ceil(at - monotonicNow())),
     );

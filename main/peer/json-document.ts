@@ -6,10 +6,10 @@ import { readStateFile, type StateFileOptions } from './state-file.ts';
 export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
   /** Used if the file is missing. */
   readonly empty: Data;
-  /** Used if the file is damaged, and saved at once. It must grant nothing that the file may have denied. */
+  /** The fail-safe content that replaces a damaged file, and is saved at once. It must permit nothing that the file may have forbidden. */
   readonly cautious: () => Data;
   readonly damage: { readonly report: (warning: PeerError) => void };
-  /** The file's presence means something, so even `empty` is saved. */
+  /** Makes `save` write even unchanged `empty` data, for a file whose mere existence carries information. */
   readonly savesEmpty?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** The one reader of small JSON files of state. It tells damage from absence, since a lost file may have denied something. */
+/**
+ * Reads and validates the JSON state files. It distinguishes a damaged file from a missing one, because the lost content may have
+ * forbidden something that the defaults permit.
+ */
 import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { PeerError } from '../../shared/model.ts';
@@ -16,7 +19,7 @@ export type StateFile<Data> =
   | { readonly kind: 'read'; readonly data: Data }
   | DamagedFile;
 
-/** The caller goes on with a state that grants nothing, saves it if it may, and shows the warning. */
+/** The caller continues with a fail-safe state that permits nothing, saves that state if `isSetAside`, and shows the warning. */
 interface DamagedFile {
   readonly kind: 'damaged';
   /** False if the file could not be read or renamed. It is still in its place then, and must not be written in this run. */
@@ -44,7 +47,7 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
     const parsed = v.safeParse(schema, json);
     if (parsed.success) return { kind: 'read', data: parsed.output };
     files.documents.rename(path, setAsidePath(path, setAsidePaths(path).length + 1));
-    // A parser's message may quote a secret.
+    // The parser's own message is not logged, since it may quote a secret.
     return damaged(options, 'invalid content', true, json);
   } catch (error) {
     return damaged(options, (error as Error).message, false);

@@ -1,6 +1,6 @@
 /**
- * The composition root of one peer. Components are created in dependency order, and each calls only earlier ones. What flows
- * back goes through handlers, which are not called before the assembly is complete.
+ * The composition root of one peer. Components are created in dependency order, and each depends directly only on earlier ones.
+ * An earlier component reaches a later one through callbacks, which are not called before the assembly is complete.
  */
 import { pushTransport } from '#platform/push';
 import { OWN_FEATURES } from '../../../shared/features.ts';

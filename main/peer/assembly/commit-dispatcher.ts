@@ -54,7 +54,7 @@ export class CommitDispatcher {
     this.#deps = deps;
   }
 
-  /** Applies the outcome of one turn of the replica. */
+  /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
   apply({ delivered, events, status: changed }: Ready): void {
     const { access, clocks, forkOffers, lifecycle, members, onFinal, status } = this.#deps;
     clocks.tick();
@@ -105,7 +105,8 @@ export class CommitDispatcher {
   /** Passes a message to each feature, after the roster has applied it. `entry` is null unless the message is final. */
   #applyMessage(message: Message, entry: Entry | null, source: Source): void {
     const { deviceDeletions, directory, files, group, lists, notes, outbox, status } = this.#deps;
-    // Own timestamps came from the hybrid clock. Feeding them back would push it ahead of the wall clock in a burst.
+    // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
+    // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
     const hasInfoChanged = directory.apply(message, entry);
     lists.apply(message, entry);
@@ -129,7 +130,8 @@ export class CommitDispatcher {
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
       for (const entry of entries) members.applyVoters(entry);
     }
-    // Edits are replayed before the control records, because a deletion among those may have left an edit behind.
+    // This device's edits are replayed before the control records, so that replaying a deletion finds the edits of the deleted
+    // message that were never deleted with it.
     for await (const edits of history.all({ editsBy: group.self }, commitIndex)) {
       for (const edit of edits) additions.track(edit);
     }
@@ -149,7 +151,10 @@ export class CommitDispatcher {
     return first;
   }
 
-  /** Detached records come first, since they may admit the authors of pending ones, unless their own author is not admitted yet. */
+  /**
+   * Detached records are applied before the pending ones, since they may admit the authors of those. A detached record whose own
+   * author is not a member yet is applied last.
+   */
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
     const deferred: Message[] = [];
     for (const message of detached) {

@@ -123,7 +123,10 @@ function onCompactEntries(
   return message !== null;
 }
 
-/** An honest peer reads a reply before it asks again. A hostile one could fill this peer's memory with replies. */
+/**
+ * Whether a FETCH or WANT comes from a peer for which too much is queued already. An honest peer reads a reply before it sends
+ * the next request; a hostile one could fill this peer's memory with unread replies.
+ */
 function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
   if (kind !== 'fetch' && kind !== 'want') return false;
   return (network.connections?.queuedBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;

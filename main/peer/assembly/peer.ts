@@ -142,7 +142,7 @@ export class Peer {
     core.watch(onTrace && new Tracer({ self: () => network.member, namesOf, onTrace }));
   }
 
-  /** Own messages that are not durable yet. Callers should apply backpressure when there are many. */
+  /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
   get unaccepted(): number {
     return this.#components.outbox.unaccepted;
   }

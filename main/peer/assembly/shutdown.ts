@@ -56,7 +56,10 @@ export class Shutdown {
     this.#deps = deps;
   }
 
-  /** Takes the outcome of the startup. After a failure the peer closes without emitting anything. */
+  /**
+   * Called with the outcome of the startup. If that or the store has failed, it closes the peer without emitting any event, and
+   * returns the error.
+   */
   async started(outcome: Result<null, PeerError>): Promise<Result<null, PeerError>> {
     const { lifecycle } = this.#deps;
     const failure = lifecycle.startError ?? (outcome.ok ? null : outcome.error);

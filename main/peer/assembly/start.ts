@@ -138,13 +138,14 @@ export class Startup {
   /** Like {@link join}, after a welcome from the mailbox. The connections restart, since they were made for a peer without a group. */
   async joinByMail(learned: Group): Promise<void> {
     const { group, lifecycle, network } = this.#deps;
-    // Remembers the invite as this peer's credentials.
+    // Called for its side effect: `GroupState` keeps the invite's credentials, which `join` persists.
     group.credentials(learned.id);
     const closed = network.close();
     await Promise.all([closed, this.join(learned)]);
     const listening = lifecycle.isOver ? ok(null) : await network.listen();
     if (!listening.ok) lifecycle.fail(listening.error);
-    // The welcome has the receipt for the greetings, which counts only for accepted messages.
+    // The welcome's receipt acknowledges the greetings, but a receipt applies only to messages that are already durable on this
+    // peer.
     await this.#deps.greetings.stored();
   }
 
@@ -225,7 +226,8 @@ export class Startup {
     });
     const writer = new RecordWriter(group.origin, identity, durable.lastOwn);
     outbox.open((requests) => writer.write(requests));
-    // The replica must hold the greetings before it learns of their entries, which end their time as pending.
+    // Submits the greetings now: the replica must hold them as pending before it receives their entries, which remove them from
+    // pending.
     outbox.flush();
     access.enforce();
     this.#announceName();
@@ -241,17 +243,18 @@ export class Startup {
   }
 
   /**
-   * The log may hold the name of an earlier start, or a departure that was interrupted. A name record cancels both. A name
-   * that another device of the person has set since stays, unless this device's own has changed.
+   * Writes a name record if the log has an outdated name for this device, or the departure of a leave that was interrupted: a
+   * name record supersedes both. A name that another of the user's devices has set since is kept, unless this device's configured
+   * name has changed.
    */
   #announceName(): void {
     const { core, group, members, metadata, outbox, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: MemberView): boolean => key === group.self;
     const listed = core.replica?.status().members.find(isSelf)?.name;
-    const known = members.announcedName ?? (group.person === group.self ? listed : name);
+    const announced = members.announcedName ?? (group.person === group.self ? listed : name);
     const self = status.current().members.find(isSelf);
-    if (known !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
+    if (announced !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));
   }
 }

@@ -1,4 +1,4 @@
-/** The user's commands for the group info and for their own name and picture. Each resolves once its record is durable, or with the refusal. */
+/** The user's commands for the group info and their own name and picture. Each resolves once its record is durable, or with an error. */
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
 import {
@@ -77,8 +77,11 @@ interface Named {
 
 export class InfoCommands implements GroupInfoHandlers {
   readonly #deps: InfoCommandsDeps;
-  /** Commands run one at a time: each checks the state that the one before has left, and may free its file. */
-  #turn: Promise<unknown> = Promise.resolve();
+  /**
+   * The end of the command queue. Commands run one at a time, because each checks the state that the previous one has left, and
+   * may delete a picture file.
+   */
+  #lastCommand: Promise<unknown> = Promise.resolve();
 
   constructor(deps: InfoCommandsDeps) {
     this.#deps = deps;
@@ -103,7 +106,7 @@ export class InfoCommands implements GroupInfoHandlers {
     { isOn, message }: { readonly message: MessageId; readonly isOn: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    return this.#inTurn(async () => {
+    return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
       if (!isOn)
@@ -131,7 +134,7 @@ export class InfoCommands implements GroupInfoHandlers {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
     if (problem === null)
-      return this.#inTurn(() => this.#change({ verb: 'describe', text }, correlationId));
+      return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }, correlationId));
     return badCommandAsync(
       problem === 'too-long'
         ? {
@@ -142,13 +145,13 @@ export class InfoCommands implements GroupInfoHandlers {
     );
   }
 
-  /** Leaves the group info to admins, or to every member again; for admins. */
+  /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */
   restrictInfo(
     { isOn }: { readonly isOn: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return onlyAdminsCan('say who may pin');
-    return this.#inTurn(() => this.#change({ verb: 'restrict', isOn }, correlationId));
+    return this.#enqueueCommand(() => this.#change({ verb: 'restrict', isOn }, correlationId));
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
@@ -156,7 +159,7 @@ export class InfoCommands implements GroupInfoHandlers {
     { bytes, of }: { readonly of: 'self' | 'group'; readonly bytes: Uint8Array | null },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    return this.#inTurn(async () => {
+    return this.#enqueueCommand(async () => {
       const stored = bytes === null ? ok(null) : await this.#store(bytes);
       if (!stored.ok) return stored;
       const picture = stored.value;
@@ -202,8 +205,9 @@ export class InfoCommands implements GroupInfoHandlers {
   }
 
   /**
-   * The first release shows a placeholder row for an unknown record while that is pending. It announces no features,
-   * but neither has a newer app that has never seen a quorum; that one is no voter, or has mail keys.
+   * Whether a new record would appear as a placeholder row on some member's screen. The first release shows one for each pending
+   * record of an unknown type, and without a quorum records stay pending. That release is recognised by announcing no features. A
+   * newer app that has never seen a quorum has announced none either, but it is no voter, or has mail keys.
    */
   #wouldShowPlaceholder(): boolean {
     const { members, status } = this.#deps;
@@ -219,9 +223,9 @@ export class InfoCommands implements GroupInfoHandlers {
       .some(({ joined, key }) => joined !== undefined || connected.has(key));
   }
 
-  #inTurn(command: () => Promise<SendOutcome>): Promise<SendOutcome> {
-    const outcome = this.#turn.then(command);
-    this.#turn = outcome.catch(() => undefined);
+  #enqueueCommand(command: () => Promise<SendOutcome>): Promise<SendOutcome> {
+    const outcome = this.#lastCommand.then(command);
+    this.#lastCommand = outcome.catch(() => undefined);
     return outcome;
   }
 }

@@ -20,7 +20,7 @@ export class InfoDirectory {
   /** A cache; null after a change of the roster. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
-  /** The current members who have a picture. */
+  /** The current members who have a picture, and null if the group has one. */
   #pictured: ReadonlySet<PersonKey | null> = new Set();
 
   constructor(deps: InfoDirectoryDeps) {
@@ -28,7 +28,10 @@ export class InfoDirectory {
     this.info = new GroupInfo(deps.group.isSigned);
   }
 
-  /** Call after the roster. `entry` is null unless the message is final. Returns whether the status may have changed. */
+  /**
+   * Call after the roster has applied the message. `entry` is null unless the message is final. Returns whether the status may
+   * have changed.
+   */
   apply(message: Message, entry: Entry | null): boolean {
     const { roster } = this.#deps.group;
     if (roster === undefined) return false;

@@ -16,12 +16,15 @@ export type PictureReaders = ReadonlyMap<PersonKey | null, () => Promise<Uint8Ar
 /** Readers for the pictures of a running peer. */
 export function pictureReadersOf(
   status: Pick<PeerStatus, 'members' | 'picture'>,
-  whole: (message: string) => CompleteFile | null,
+  completeFileOf: (message: string) => CompleteFile | null,
 ): PictureReaders {
   const readers = new Map<PersonKey | null, () => Promise<Uint8Array | null>>();
   const add = (of: PersonKey | null, picture: PeerStatus['picture']): void => {
     if (picture === undefined) return;
-    readers.set(of, async () => whole(picture.message)?.read(0, PICTURE_BYTES_MAX + 1) ?? null);
+    readers.set(
+      of,
+      async () => completeFileOf(picture.message)?.read(0, PICTURE_BYTES_MAX + 1) ?? null,
+    );
   };
   add(null, status.picture);
   for (const { key, person = key, picture } of status.members) add(person, picture);

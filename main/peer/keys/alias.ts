@@ -1,7 +1,7 @@
 /**
- * A device has another key in each group. An alias proves that a device of some group belongs to a person in a direct chat,
- * so that the chat is found from that group too. It means nothing without the group's id: the tag is an HMAC with that id as
- * its key, and the signature covers it.
+ * A device has a different key in each group. An alias proves that a device of some group belongs to a person in a direct chat,
+ * so that the chat can be found from that group too. An alias is a tag and a signature, and neither can be checked without that
+ * group's id: the tag is an HMAC keyed with the id, and the signature covers it.
  */
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
@@ -10,7 +10,7 @@ import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
 import { bytesOfHex, concatBytes } from '../bytes.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';
 
-/** Ids are hex. */
+/** The statement that `device`, a key in `group`, belongs to `person` in the direct chat `chat`. Both group ids are hex. */
 export interface AliasClaim {
   readonly group: string;
   readonly device: PeerKey;

@@ -34,7 +34,7 @@ export interface FormerGroupId extends ForkPoint {
 export interface GroupFork extends ForkPoint {
   /** The chain hash of the last entry before the fork. */
   readonly hash: Uint8Array;
-  /** The group's earlier ids, oldest first. Members who were offline still knock with these. */
+  /** The group's earlier ids, oldest first. Members who were offline during a fork still use these as their KNOCK keys. */
   readonly former: readonly FormerGroupId[];
   /** The forking member's signature over all other fields. */
   readonly signature: Uint8Array;

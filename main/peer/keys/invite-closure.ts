@@ -30,7 +30,7 @@ export interface InviteClosureProof {
    * appoint its author as an admin, starting from the founder.
    */
   readonly records: readonly Message[];
-  /** The uses that have exhausted it. */
+  /** The uses that have exhausted the invite's limit. Despite the name, these are no log entries. */
   readonly entries: readonly InviteUse[];
 }
 
@@ -54,7 +54,7 @@ export function encodeClosureProof({ records, entries, roots }: InviteClosurePro
   return w.take();
 }
 
-function decodeClosing(bytes: Uint8Array): InviteClosureProof | null {
+function decodeClosureProof(bytes: Uint8Array): InviteClosureProof | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);
   const records = r.flag() ? readMessages(r) : [];
@@ -70,15 +70,15 @@ function decodeClosing(bytes: Uint8Array): InviteClosureProof | null {
 /** Whether `message` is signed by its author, in the group with this origin id. */
 export type IsSignedInGroup = (origin: Uint8Array, message: Message) => boolean;
 
-/** Whether the evidence in `shown` proves that the invite is no longer valid. */
+/** Whether `evidence`, an encoded {@link InviteClosureProof}, proves that the held invite is no longer valid. */
 export function verifyClosureProof(
   held: HeldInvite,
   evidence: Uint8Array,
   isSigned: IsSignedInGroup,
 ): boolean {
-  const closing = decodeClosing(evidence);
-  if (closing === null) return false;
-  return isUsedUp(held, closing.entries) || isEnded(held, closing, isSigned);
+  const proof = decodeClosureProof(evidence);
+  if (proof === null) return false;
+  return isUsedUp(held, proof.entries) || isEndedByRecords(held, proof, isSigned);
 }
 
 function isUsedUp({ invite }: HeldInvite, entries: readonly InviteUse[]): boolean {
@@ -88,14 +88,14 @@ function isUsedUp({ invite }: HeldInvite, entries: readonly InviteUse[]): boolea
   );
 }
 
-function isEnded(
+function isEndedByRecords(
   { group, invite }: HeldInvite,
   { records, roots }: InviteClosureProof,
   isSigned: IsSignedInGroup,
 ) {
   const { id, origin } = groupOf(roots);
   const isItsGroup = group !== null && (bytesEqual(group, id) || bytesEqual(group, origin));
-  if (!isItsGroup || !records.every((act) => isSigned(origin, act))) return false;
+  if (!isItsGroup || !records.every((record) => isSigned(origin, record))) return false;
   const admins = new Set<PersonKey>([roots.founder]);
   const owners = new Map<PeerKey, PersonKey>();
   const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;

@@ -79,7 +79,12 @@ export type InviteLimits = Pick<Invite, 'device' | 'until' | 'uses'>;
 /** Creates an invite in the form that is recorded in the log. {@link ticketOf} derives its private key again. */
 export function createInvite(maker: Identity, { device, until, uses }: InviteLimits): MadeInvite {
   const nonce = secureRandomBytes(INVITE_NONCE_BYTES);
-  const terms = { key: pairOf(maker, nonce).publicKey, ...(device && { device }), until, uses };
+  const terms = {
+    key: deriveInviteKeyPair(maker, nonce).publicKey,
+    ...(device && { device }),
+    until,
+    uses,
+  };
   return { ...terms, nonce, signature: maker.sign(inviteSignedBytes(terms)) };
 }
 
@@ -101,16 +106,16 @@ export function createRecoveryInvite(
 }
 
 /**
- * Restores the private key of an own invite. It is stored nowhere: it is derived from the creator's identity and the
- * invite's random `nonce`.
+ * Rebuilds the ticket of an invite that `maker` has created. The invite's private key is stored nowhere: it is derived from the
+ * maker's private key and the invite's random `nonce`.
  */
 export function ticketOf(maker: Identity, made: MadeInvite): Ticket {
   const { device, key, signature, until, uses } = made;
   const invite = { maker: maker.publicKey, key, ...(device && { device }), until, uses, signature };
-  return { invite, privateKey: pairOf(maker, made.nonce).privateKey };
+  return { invite, privateKey: deriveInviteKeyPair(maker, made.nonce).privateKey };
 }
 
-function pairOf(maker: Identity, nonce: Uint8Array): Identity {
+function deriveInviteKeyPair(maker: Identity, nonce: Uint8Array): Identity {
   return identityFromPrivateKey(
     hmac(maker.privateKey, concatBytes(encodeUtf8('lockstep invite\0'), nonce)),
   );
@@ -138,7 +143,7 @@ const NAMED_MAX = 4;
 /** Members named in a link with relays, which also works when none of them answers. */
 const NAMED_BESIDE_RELAYS_MAX = 2;
 
-/** Addresses in a new link, for the same reason. */
+/** The most addresses in a new link; more would make its QR code hard to scan. */
 const ADDRESSES_MAX = 6;
 
 /** A member as a candidate seed. */
@@ -160,8 +165,8 @@ export function seedsFor(
   hasRelays = false,
 ): readonly string[] {
   const known = others.filter(hasAddress);
-  const byUse = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
-  return [maker, ...byUse]
+  const ranked = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
+  return [maker, ...ranked]
     .filter(hasAddress)
     .slice(0, hasRelays ? NAMED_BESIDE_RELAYS_MAX : NAMED_MAX)
     .flatMap(({ id, address }) =>
@@ -176,7 +181,7 @@ export function seedsFor(
     .map(({ seed }) => seed);
 }
 
-/** A browser has none. */
+/** False for a browser, which can't be dialled. */
 function hasAddress({ address }: SeedCandidate): boolean {
   return address !== '';
 }

@@ -48,7 +48,7 @@ class SourceState {
   /** The number of open, unauthenticated connections from this source. */
   here = 0;
   readonly bucket: TokenBucket;
-  #calls = 0;
+  #attempts = 0;
   #at: number;
 
   constructor(aSecond: number, now: number) {
@@ -58,13 +58,13 @@ class SourceState {
 
   /** Recent attempts, accepted or not, with exponential decay. */
   recentAttempts(now: number): number {
-    this.#calls *= Math.exp((this.#at - now) / ATTEMPT_DECAY_MS);
+    this.#attempts *= Math.exp((this.#at - now) / ATTEMPT_DECAY_MS);
     this.#at = now;
-    return this.#calls;
+    return this.#attempts;
   }
 
   countAttempts(count: number): void {
-    this.#calls += count;
+    this.#attempts += count;
   }
 }
 
@@ -73,9 +73,9 @@ export class ConnectionLimiter {
   readonly #now: () => number;
   readonly #limits: typeof HANDSHAKE_LIMITS;
   /** Oldest first. */
-  readonly #strangers = new Set<PendingConnection>();
+  readonly #unauthenticated = new Set<PendingConnection>();
   /** By source name, in LRU order. */
-  readonly #places = new Map<string, SourceState>();
+  readonly #sources = new Map<string, SourceState>();
   /** Addresses from which a peer has authenticated, in LRU order. */
   readonly #known = new Set<string>();
   readonly #bucket: TokenBucket;
@@ -91,43 +91,44 @@ export class ConnectionLimiter {
   enter(address: string, close: () => void): LimiterSlot | null {
     const now = this.#now();
     const isKnown = this.#known.has(address);
-    const place = this.#placeOf(isKnown ? address : sourceNameOf(address), now);
-    const kept = isKnown
+    const place = this.#sourceStateOf(isKnown ? address : sourceNameOf(address), now);
+    const reservedTokens = isKnown
       ? 0
       : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, place.recentAttempts(now));
     place.countAttempts(1);
     // The source's bucket first, so that one source cannot empty the shared one.
-    if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, kept)) return null;
-    if (place.here >= this.#limits.atOncePerSource) this.#sendAway(place);
-    else if (this.#strangers.size >= this.#limits.atOnce) this.#sendAway(this.#busiest());
-    const stranger = { place, close };
-    this.#strangers.add(stranger);
+    if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, reservedTokens)) return null;
+    if (place.here >= this.#limits.atOncePerSource) this.#evictOldestOf(place);
+    else if (this.#unauthenticated.size >= this.#limits.atOnce)
+      this.#evictOldestOf(this.#busiest());
+    const pending = { place, close };
+    this.#unauthenticated.add(pending);
     place.here++;
-    let leftAt: number | null = null;
+    let firstReleaseAt: number | null = null;
     return {
       release: (bytes = 0) => {
-        this.#leave(stranger);
-        leftAt ??= this.#now();
-        // A connection that fails to authenticate is closed at once, so one that stayed open for longer has
-        // authenticated.
-        if (this.#now() - leftAt >= KNOWN_AFTER_MS) this.#remember(address);
+        this.#leave(pending);
+        firstReleaseAt ??= this.#now();
+        // An authenticated connection releases its slot twice: after the handshake, and when it closes. One that fails to
+        // authenticate is closed at once, so a long time between the two calls means that it has authenticated.
+        if (this.#now() - firstReleaseAt >= KNOWN_AFTER_MS) this.#remember(address);
         else this.#charge(place, bytes);
       },
     };
   }
 
-  #leave(stranger: PendingConnection): void {
-    if (this.#strangers.delete(stranger)) stranger.place.here--;
+  #leave(pending: PendingConnection): void {
+    if (this.#unauthenticated.delete(pending)) pending.place.here--;
   }
 
   /** Counts the bytes of an unauthenticated connection as further attempts of its source. */
   #charge(place: SourceState, bytes: number): void {
-    const calls = Math.min(
+    const attempts = Math.min(
       UNAUTHENTICATED_TOKENS_MAX,
       Math.floor(bytes / UNAUTHENTICATED_BYTES_PER_TOKEN),
     );
-    place.countAttempts(calls);
-    this.#bucket.drain(calls);
+    place.countAttempts(attempts);
+    this.#bucket.drain(attempts);
   }
 
   #remember(address: string): void {
@@ -137,27 +138,27 @@ export class ConnectionLimiter {
     if (this.#known.size > KNOWN_ADDRESSES_MAX) this.#known.delete(first);
   }
 
-  #sendAway(place: SourceState): void {
-    for (const stranger of this.#strangers) {
-      if (stranger.place !== place) continue;
-      this.#leave(stranger);
-      stranger.close();
+  #evictOldestOf(place: SourceState): void {
+    for (const pending of this.#unauthenticated) {
+      if (pending.place !== place) continue;
+      this.#leave(pending);
+      pending.close();
       return;
     }
   }
 
   /** The source with the most open connections; on a tie, the one with the oldest. */
   #busiest(): SourceState {
-    const places = [...this.#strangers].map(({ place }) => place);
+    const places = [...this.#unauthenticated].map(({ place }) => place);
     return places.reduce((a, b) => (b.here > a.here ? b : a));
   }
 
-  #placeOf(name: string, now: number): SourceState {
-    const place = this.#places.get(name) ?? new SourceState(this.#limits.aSecondPerSource, now);
-    this.#places.delete(name);
-    this.#places.set(name, place);
-    const [first = ''] = this.#places.keys();
-    if (this.#places.size > TRACKED_SOURCES_MAX) this.#places.delete(first);
+  #sourceStateOf(name: string, now: number): SourceState {
+    const place = this.#sources.get(name) ?? new SourceState(this.#limits.aSecondPerSource, now);
+    this.#sources.delete(name);
+    this.#sources.set(name, place);
+    const [first = ''] = this.#sources.keys();
+    if (this.#sources.size > TRACKED_SOURCES_MAX) this.#sources.delete(first);
     return place;
   }
 }

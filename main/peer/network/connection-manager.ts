@@ -72,7 +72,7 @@ export function createConnections(
 }
 
 interface ThrottledConnection extends EstablishedConnection {
-  /** Applies only while the peer has never been a voter. */
+  /** The connection's share of the read budget. It applies only while the peer is a stranger: never a voter, and no learner. */
   readonly part: ReadBudgetShare;
 }
 
@@ -80,7 +80,7 @@ class ConnectionManager implements Connections {
   readonly #options: ConnectionsOptions;
   readonly #transport: Transport;
   readonly #versions: Versions;
-  readonly #calls: OutboundConnections;
+  readonly #outbound: OutboundConnections;
   readonly #relay: Relay;
   readonly #limiter = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
@@ -88,8 +88,8 @@ class ConnectionManager implements Connections {
   /** The limiter slots of inbound connections that are not authenticated yet. */
   readonly #slots = new Map<Connection, LimiterSlot>();
   /** Connections whose other end belongs to the group, or may join it. */
-  readonly #judged = new WeakSet<Connection>();
-  readonly #links = new Map<PeerId, ThrottledConnection>();
+  readonly #authorised = new WeakSet<Connection>();
+  readonly #established = new Map<PeerId, ThrottledConnection>();
   readonly #owner: ConnectionOwner;
   #group: Group | null;
   #listening: Listening | null = null;
@@ -110,14 +110,14 @@ class ConnectionManager implements Connections {
     this.#relay = new Relay({
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, slot) => this.#accept(channel, slot),
-      send: (to, frame) => this.#links.get(to)?.connection.send(frame),
-      hasRoom: (to) => this.#links.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
+      send: (to, frame) => this.#established.get(to)?.connection.send(frame),
+      hasRoom: (to) => this.#established.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
-    this.#calls = new OutboundConnections({
+    this.#outbound = new OutboundConnections({
       options,
       transport,
       relay: this.#relay,
-      links: this.#links,
+      links: this.#established,
       connect: (channel) => this.#connect(channel, 'dialler'),
       isClosing: () => this.#closing !== null,
       isJoining: () => this.#group === null,
@@ -129,7 +129,7 @@ class ConnectionManager implements Connections {
       keys: (side) => this.#keys(side),
       secret: () => options.secret(),
       credentials: (knock) => options.credentials(knock),
-      greeted: (connection, hello) => this.#greeted(connection, hello),
+      greeted: (connection, hello) => this.#checkHello(connection, hello),
       proven: (connection) => void this.#authorise(connection),
       welcomed: (connection) => this.#welcomed(connection),
       bytes: ({ hello }) => {
@@ -171,51 +171,52 @@ class ConnectionManager implements Connections {
       keys: () => this.#keys('acceptor'),
       accepted: (channel, slot) => this.#accept(channel, slot),
     });
-    this.#calls.start();
+    this.#outbound.start();
     return ok(this.#listening);
   }
 
   send(to: PeerId, message: ProtocolMessage): void {
     const isLong = message.kind === 'entries' && message.entries.length >= COMPACT_ENTRIES_MIN;
-    if (isLong && this.#linkWith(FEATURE.compactEntries, to) !== null)
+    if (isLong && this.#connectionWithFeature(FEATURE.compactEntries, to) !== null)
       this.sendFrame(to, FEATURE.compactEntries, encodeCompactEntries(message));
-    else this.#links.get(to)?.connection.send(this.#frameOf(message));
-    // The source then prepares the next batch while this peer still applies the last one.
-    if (message.kind === 'fetch') this.#links.get(to)?.connection.flush();
+    else this.#established.get(to)?.connection.send(this.#frameOf(message));
+    // A FETCH is flushed at once, so that the other peer prepares the next batch while this peer still applies the last one.
+    if (message.kind === 'fetch') this.#established.get(to)?.connection.flush();
   }
 
   sendFrame(to: PeerId, feature: number, content: Uint8Array): void {
-    this.#linkWith(feature, to)?.send(featureFrame(feature, content));
+    this.#connectionWithFeature(feature, to)?.send(featureFrame(feature, content));
   }
 
   sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
     return (
-      this.#linkWith(feature, to)?.sendFrameAndWait(feature, content) ?? Promise.resolve(false)
+      this.#connectionWithFeature(feature, to)?.sendFrameAndWait(feature, content) ??
+      Promise.resolve(false)
     );
   }
 
-  #linkWith(feature: number, peer: PeerId): Connection | null {
-    const connection = this.#links.get(peer)?.connection;
+  #connectionWithFeature(feature: number, peer: PeerId): Connection | null {
+    const connection = this.#established.get(peer)?.connection;
     return hasFeature(connection?.hello?.features ?? 0, feature) ? (connection ?? null) : null;
   }
 
   async ping(to: PeerId): Promise<number | null> {
-    return (await this.#links.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
+    return (await this.#established.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
   }
 
   sendPresence(presence: Presence, to?: PeerId): void {
     const frame = sealFrame(encodePresence(presence, HEADER_BYTES));
-    for (const [id, { connection }] of this.#links) {
+    for (const [id, { connection }] of this.#established) {
       if (to === undefined || id === to) connection.send(frame);
     }
   }
 
   queuedBytes(to: PeerId): number {
-    const connection = this.#links.get(to)?.connection;
+    const connection = this.#established.get(to)?.connection;
     if (connection === undefined) return 0;
     const route = connection.route();
     // The bytes of a relayed connection also queue on the connection to the relay.
-    const relay = route.kind === 'passed' ? this.#links.get(route.by)?.connection : undefined;
+    const relay = route.kind === 'passed' ? this.#established.get(route.by)?.connection : undefined;
     return connection.queuedBytes + (relay?.queuedBytes ?? 0);
   }
 
@@ -233,8 +234,8 @@ class ConnectionManager implements Connections {
     this.#options.log.info('other-network', { address });
     this.#listening = { ...this.#listening, address };
     this.#options.handlers.moved(address);
-    this.#calls.moved();
-    for (const { connection } of this.#links.values()) {
+    this.#outbound.moved();
+    for (const { connection } of this.#established.values()) {
       if (connection.route().kind === 'direct') continue;
       void connection.probe(FAR_PROBE_MS).then((answeredMs) => {
         if (answeredMs === null) connection.destroy('lost in another network');
@@ -243,7 +244,7 @@ class ConnectionManager implements Connections {
   }
 
   indirectConnections(): readonly IndirectConnection[] {
-    return [...this.#links.values()].flatMap(({ connection, peer }) => {
+    return [...this.#established.values()].flatMap(({ connection, peer }) => {
       const route = connection.route();
       return route.kind === 'direct' ? [] : { to: peer.id, through: this.#relayOf(route) };
     });
@@ -254,7 +255,7 @@ class ConnectionManager implements Connections {
     if (route.kind === 'passed') return route.by;
     if (route.kind !== 'relayed') return null;
     const holds = (address: Address): boolean => dhtKeyOf(address) === route.key;
-    const links = [...this.#links.values()];
+    const links = [...this.#established.values()];
     return links.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null;
   }
 
@@ -270,19 +271,19 @@ class ConnectionManager implements Connections {
   }
 
   setAddresses(members: readonly Member[]): void {
-    this.#calls.setPeers(members);
+    this.#outbound.setPeers(members);
   }
 
   expect(ids: readonly PeerId[]): void {
-    this.#calls.expect(ids);
+    this.#outbound.expect(ids);
   }
 
   addSeed(address: string): void {
-    this.#calls.addSeed(address);
+    this.#outbound.addSeed(address);
   }
 
   disconnect(peer: PeerId, refusal: Refusal): void {
-    this.#links.get(peer)?.connection.refuse(refusal);
+    this.#established.get(peer)?.connection.refuse(refusal);
   }
 
   close(): Promise<void> {
@@ -291,13 +292,13 @@ class ConnectionManager implements Connections {
   }
 
   async #close(): Promise<void> {
-    this.#calls.stop();
+    this.#outbound.stop();
     this.#stopWatching();
     this.#detachFromPages?.();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
     await this.#endAll(({ isRelayed: isPassed }) => isPassed);
-    for (const id of this.#links.keys()) this.#relay.lost(id);
+    for (const id of this.#established.keys()) this.#relay.lost(id);
     await Promise.all([transport, this.#endAll(() => true)]);
   }
 
@@ -356,17 +357,17 @@ class ConnectionManager implements Connections {
   }
 
   /** Checks a HELLO that is not authenticated yet. Null continues the handshake. */
-  #greeted(connection: Connection, hello: Hello): Refusal | null {
+  #checkHello(connection: Connection, hello: Hello): Refusal | null {
     const { self, nonce } = this.#options;
     const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
-    this.#calls.onHello(isSelf ? null : hello.id, connection);
+    this.#outbound.onHello(isSelf ? null : hello.id, connection);
     if (isSelf) {
       return { code: 'SELF', message: 'this peer dialled itself' };
     }
-    const link = this.#links.get(hello.id);
+    const link = this.#established.get(hello.id);
     const isUp =
       link !== undefined &&
-      this.#calls.isConnectedWithoutRelay(hello.id) &&
+      this.#outbound.isConnectedWithoutRelay(hello.id) &&
       sameProcess(link.peer, hello);
     if (connection.side === 'dialler' && isUp) {
       return { code: 'DUPLICATE', message: 'this pair is linked already' };
@@ -375,7 +376,7 @@ class ConnectionManager implements Connections {
   }
 
   /** The authenticated remote peer with its credentials; null until both have arrived. */
-  #arrivalOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
+  #authenticatedPeerOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
     const theirs = hello?.group ?? null;
     const group = this.#group?.id ?? theirs;
     if (credentials === null || group === null || knock === null || peer === null) return null;
@@ -387,32 +388,32 @@ class ConnectionManager implements Connections {
    * peer learns nothing but the reason.
    */
   async #authorise(connection: Connection): Promise<void> {
-    const arrival = this.#arrivalOf(connection);
-    if (arrival === null) return;
-    const objection = await this.#options.authorise(arrival);
+    const remote = this.#authenticatedPeerOf(connection);
+    if (remote === null) return;
+    const objection = await this.#options.authorise(remote);
     if (connection.state !== 'proven') return;
     if (objection !== null) {
       connection.refuse(objection);
       return;
     }
     connection.introduce();
-    const refusal = this.#reasonToPart(connection);
+    const refusal = this.#versionOrForkRefusal(connection);
     if (refusal !== null) {
       connection.refuse(refusal);
       return;
     }
     this.#releaseSlot(connection);
-    this.#judged.add(connection);
-    await this.#judge(connection);
+    this.#authorised.add(connection);
+    await this.#welcomeOrRefuse(connection);
   }
 
   /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
-  #reasonToPart({ hello }: Connection): Refusal | null {
+  #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
-    const apart = versionRefusal(this.#versions, hello.versions);
+    const versionMismatch = versionRefusal(this.#versions, hello.versions);
     const [ours, theirs] = [this.#group?.id ?? null, hello.group];
-    if (apart !== null || ours === null || theirs === null || bytesEqual(ours, theirs)) {
-      return apart;
+    if (versionMismatch !== null || ours === null || theirs === null || bytesEqual(ours, theirs)) {
+      return versionMismatch;
     }
     return this.#options.forkRefusalFor(theirs);
   }
@@ -421,57 +422,59 @@ class ConnectionManager implements Connections {
    * Refuses an authorised connection or sends WELCOME. The peer with the higher id waits for the other's WELCOME, and
    * then decides.
    */
-  async #judge(connection: Connection): Promise<void> {
+  async #welcomeOrRefuse(connection: Connection): Promise<void> {
     const { peer } = connection;
     while (connection.state === 'proven' && peer !== null) {
-      const refusal = this.#reasonAgainst(connection, peer);
-      const twin = this.#twinOf(peer, refusal);
+      const refusal = this.#identityRefusal(connection, peer);
+      const twin = this.#connectionToCopyOf(peer, refusal);
       if (twin !== undefined) {
         if ((await twin.connection.probe(PROBE_MS)) !== null) {
           connection.refuse(clash(twin.peer, peer));
           return;
         }
-        if (this.#links.get(twin.peer.id) === twin) this.#replace(twin, 'its key has restarted');
+        if (this.#established.get(twin.peer.id) === twin)
+          this.#replace(twin, 'its key has restarted');
         continue;
       }
       if (refusal !== null) {
         if (refusal !== 'yield') connection.refuse(refusal);
         return;
       }
-      const last = this.#options.self.id > peer.id;
-      if (last && !connection.welcomed) return;
-      const older = this.#links.get(peer.id);
-      if (older === undefined || (!last && sameProcess(older.peer, peer))) {
+      const decidesLast = this.#options.self.id > peer.id;
+      if (decidesLast && !connection.welcomed) return;
+      const older = this.#established.get(peer.id);
+      if (older === undefined || (!decidesLast && sameProcess(older.peer, peer))) {
         connection.welcome();
-        if (last) this.#up(connection, peer);
+        if (decidesLast) this.#establish(connection, peer);
         return;
       }
       const isBetter =
         sameProcess(older.peer, peer) && older.connection.isRelayed && !connection.isRelayed;
       if (!isBetter && (await older.connection.probe(PROBE_MS)) !== null) {
         const refusal = clash(older.peer, peer);
-        if (refusal.code === 'ID_CLASH' && this.#yieldsTo(older, peer, refusal)) {
+        if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(older, peer, refusal)) {
           await older.connection.gone();
           continue;
         }
         connection.refuse(refusal);
         return;
       }
-      if (this.#links.get(peer.id) === older) this.#replace(older, 'a new link took its place');
+      if (this.#established.get(peer.id) === older)
+        this.#replace(older, 'a new link took its place');
     }
   }
 
   /**
-   * The link to another process with the key of a peer that has taken a new id, or is about to. An old copy of a data folder
-   * does that, and must not run beside its original.
+   * The established connection to another process with the same key as `peer`, if `peer` has taken a new id or is about to
+   * (ROLLED_BACK). An old copy of a data folder does that, and must not run beside its original.
    */
-  #twinOf(
+  #connectionToCopyOf(
     peer: ConnectedPeer,
     refusal: Refusal | 'yield' | null,
   ): EstablishedConnection | undefined {
     if (refusal === 'yield' || (refusal !== null && refusal.code !== 'ROLLED_BACK'))
       return undefined;
-    return [...this.#links.values()].find(
+    return [...this.#established.values()].find(
       ({ peer: { id, key, nonce } }) =>
         key === peer.key && nonce !== peer.nonce && (id !== peer.id || refusal !== null),
     );
@@ -481,15 +484,22 @@ class ConnectionManager implements Connections {
    * Two identities claim one id. The one in the newest voter set keeps it. If neither is in it, this peer can't decide:
    * both are refused, and the rightful owner reconnects. Returns true if the new connection stays.
    */
-  #yieldsTo(older: EstablishedConnection, newcomer: ConnectedPeer, refusal: Refusal): boolean {
+  #resolveIdClash(
+    older: EstablishedConnection,
+    newcomer: ConnectedPeer,
+    refusal: Refusal,
+  ): boolean {
     const { hasVote } = this.#options;
     if (hasVote(older.peer.key)) return false;
     older.connection.refuse(refusal);
     return hasVote(newcomer.key);
   }
 
-  /** `yield`: this side waits for the other side's refusal. */
-  #reasonAgainst(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
+  /**
+   * Checks the peer's group id, and its id and key against this peer's own and the recorded ones. Null accepts it; `yield` means
+   * that this side waits for the other side's refusal.
+   */
+  #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#options;
     const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to report that its group has forked.
@@ -504,28 +514,28 @@ class ConnectionManager implements Connections {
     const { peer } = connection;
     if (peer === null) return;
     if (this.#options.self.id > peer.id) {
-      if (this.#judged.has(connection)) void this.#judge(connection);
+      if (this.#authorised.has(connection)) void this.#welcomeOrRefuse(connection);
       return;
     }
     if (!connection.agreed) {
       connection.refuse(badFrame('WELCOME out of turn'));
       return;
     }
-    const older = this.#links.get(peer.id);
+    const older = this.#established.get(peer.id);
     if (older !== undefined && !sameProcess(older.peer, peer)) {
       // The older connection came up during this handshake, so its peer is known to be alive.
       connection.refuse(clash(older.peer, peer));
       return;
     }
-    this.#up(connection, peer);
+    this.#establish(connection, peer);
   }
 
-  #up(connection: Connection, peer: ConnectedPeer): void {
-    const older = this.#links.get(peer.id);
+  #establish(connection: Connection, peer: ConnectedPeer): void {
+    const older = this.#established.get(peer.id);
     if (older !== undefined) this.#replace(older, 'the other side chose another link');
-    this.#calls.linked(peer.id, connection);
+    this.#outbound.linked(peer.id, connection);
     connection.open();
-    this.#links.set(peer.id, {
+    this.#established.set(peer.id, {
       connection,
       peer,
       upAt: performance.now(),
@@ -540,18 +550,18 @@ class ConnectionManager implements Connections {
     this.#options.handlers.connected(peer, connection.hello?.features ?? 0);
   }
 
-  /** Throttles a peer that has never been a voter: returns how long to pause reading from it, milliseconds. */
+  /** Throttles a stranger (never a voter, and no learner): returns how long to pause reading from it, milliseconds. */
   #throttle(connection: Connection, traffic: ReadTraffic): number {
     const { isStranger } = this.#options;
-    const link = this.#links.get(connection.hello?.id ?? 0);
+    const link = this.#established.get(connection.hello?.id ?? 0);
     if (link?.connection !== connection || !isStranger(link.peer.key)) return 0;
     let strangers = 0;
-    for (const { peer } of this.#links.values()) if (isStranger(peer.key)) strangers++;
+    for (const { peer } of this.#established.values()) if (isStranger(peer.key)) strangers++;
     return link.part.use(traffic, strangers, performance.now());
   }
 
   #replace(link: EstablishedConnection, why: string): void {
-    this.#links.delete(link.peer.id);
+    this.#established.delete(link.peer.id);
     this.#relay.lost(link.peer.id);
     link.connection.destroy(why);
     this.#options.log.info('link-replaced', { peer: link.peer.id, why });
@@ -563,9 +573,9 @@ class ConnectionManager implements Connections {
     this.#releaseSlot(connection);
     if (this.#closing !== null) return;
     this.#report(connection, ending);
-    const link = connection.peer === null ? undefined : this.#links.get(connection.peer.id);
+    const link = connection.peer === null ? undefined : this.#established.get(connection.peer.id);
     if (link?.connection === connection) this.#lost(link, ending);
-    else this.#calls.failed(connection, ending);
+    else this.#outbound.failed(connection, ending);
   }
 
   #report(connection: Connection, ending: ConnectionEnd): void {
@@ -580,19 +590,19 @@ class ConnectionManager implements Connections {
     const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
-    const arrival = ending.proven ? this.#arrivalOf(connection) : null;
-    const proven = arrival !== null && this.#options.hasMembershipProof(arrival);
-    const seed = this.#calls.isToSeed(connection);
+    const remote = ending.proven ? this.#authenticatedPeerOf(connection) : null;
+    const proven = remote !== null && this.#options.hasMembershipProof(remote);
+    const seed = this.#outbound.isToSeed(connection);
     const about = { by, peer, key, name, promised, address, seed, proven };
     this.#options.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
   #lost(link: EstablishedConnection, ending: ConnectionEnd): void {
     const { id } = link.peer;
-    this.#links.delete(id);
+    this.#established.delete(id);
     this.#relay.lost(id);
     this.#options.log.info('link-down', { peer: id, why: ending.why });
-    this.#calls.lost(link, ending);
+    this.#outbound.lost(link, ending);
   }
 
   #checkIdle(): void {
@@ -601,7 +611,7 @@ class ConnectionManager implements Connections {
     this.#watchedAt = now;
     // After a stall of this process every connection looks idle until the buffered input has been read.
     if (late) return;
-    for (const { connection } of this.#links.values()) {
+    for (const { connection } of this.#established.values()) {
       const silence = now - connection.lastReadAt;
       const isNear = connection.route().kind === 'direct';
       if (silence > (isNear ? IDLE_TIMEOUT_MS : FAR_IDLE_TIMEOUT_MS)) connection.destroy('silent');

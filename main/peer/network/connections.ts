@@ -1,8 +1,8 @@
 /**
- * The contract of the network layer: authenticated, encrypted, ordered connections to the other peers of one group,
- * over any transport. The layer decides whom to dial and when, keeps one connection per pair, and reports events to the
- * node. It knows nothing of elections or logs, and never inspects or stores a message: what is in flight when a
- * connection closes is lost, and the core retransmits. connection-manager.ts implements it; connections.acceptance.ts
+ * The contract of the network layer: authenticated, encrypted, ordered connections to the other peers of one group, over any
+ * transport. The layer decides whom to dial and when, keeps one connection per pair, and reports events to its
+ * {@link ConnectionHandlers}. It knows nothing of elections or logs, and never inspects or stores a message: what is in flight
+ * when a connection closes is lost, and the core retransmits. connection-manager.ts implements it; connections.acceptance.ts
  * tests it.
  */
 import type { Features } from '../../../shared/features.ts';
@@ -58,7 +58,7 @@ export type RefusalCode =
   /** The group has forked without this peer, which may follow; the evidence is the new group's roots. */
   | 'GONE_ON';
 
-/** Sent to the other side, where `message` is shown to the user. */
+/** The content of a REFUSE frame. The other side logs `message`, but never shows it to its user. */
 export interface Refusal {
   readonly code: RefusalCode;
   readonly message: string;
@@ -70,7 +70,7 @@ export interface Refusal {
 export interface AuthenticatedPeer {
   readonly peer: ConnectedPeer;
   readonly credentials: Credentials;
-  /** The bits of its HELLO; absent means none. */
+  /** The feature bits in its HELLO; absent means none. */
   readonly features?: Features;
   /** The key that both KNOCKs proved: a group id, or the key of a join code. */
   readonly knock: Uint8Array;
@@ -123,7 +123,10 @@ export interface ConnectionHandlers {
   readonly message: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
   /** A presence update, such as a typing indicator; rate-limited to a few a second. */
   readonly presence: (from: PeerKey, presence: Presence) => void;
-  /** Dialling continues after this. DUPLICATE, SELF and JOINING are not reported. */
+  /**
+   * A connection was refused, by either side; dialling continues. Not reported are DUPLICATE, SELF and JOINING, and this peer's
+   * own refusals of inbound handshakes, except those for a version mismatch.
+   */
   readonly refused: (refused: ConnectionRefused) => void;
   /**
    * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the system's

@@ -46,7 +46,7 @@ interface DialState {
 }
 
 export interface DiallerOwner {
-  /** No need to dial this peer now. */
+  /** Whether this peer needs no dialling now: it is connected without a relay, or a liveness check is redialling it. */
   readonly linked: (id: PeerId) => boolean;
   /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.linked}. */
   readonly open: (target: DialTarget, address: Address) => void;
@@ -62,7 +62,7 @@ export class Dialler {
    * The DHT addresses of the same peers. They are dialled in parallel with TCP, whose attempts may take long to time
    * out.
    */
-  readonly #far = new Map<PeerId, DialState>();
+  readonly #dhtPeers = new Map<PeerId, DialState>();
   readonly #seeds = new Map<string, DialState>();
   /** The peers to dial, with an address or without. */
   #listed: ReadonlySet<PeerId> = new Set();
@@ -76,24 +76,24 @@ export class Dialler {
 
   start(): void {
     this.#running = true;
-    for (const row of this.#rows()) this.#schedule(row);
+    for (const state of this.#states()) this.#schedule(state);
   }
 
   /** Cancels all timers; the owner ends the attempts that are under way. */
   stop(): void {
     this.#running = false;
-    for (const row of this.#rows()) clear(row);
+    for (const state of this.#states()) cancelTimer(state);
   }
 
   /** Replaces the list of peers to dial. Those that stay keep their backoff. */
   setPeers(members: readonly Member[]): void {
     const listed = new Set(members.map((member) => member.id));
     this.#listed = listed;
-    for (const rows of [this.#peers, this.#far]) {
-      for (const [id, row] of rows) {
+    for (const states of [this.#peers, this.#dhtPeers]) {
+      for (const [id, state] of states) {
         if (listed.has(id)) continue;
-        clear(row);
-        rows.delete(id);
+        cancelTimer(state);
+        states.delete(id);
       }
     }
     for (const { id, address } of members) {
@@ -101,49 +101,49 @@ export class Dialler {
       this.#setPeer(
         this.#peers,
         id,
-        addresses.filter((each) => !isFar(each)),
+        addresses.filter((each) => !isDhtAddress(each)),
       );
-      this.#setPeer(this.#far, id, addresses.filter(isFar));
+      this.#setPeer(this.#dhtPeers, id, addresses.filter(isDhtAddress));
     }
   }
 
-  #setPeer(rows: Map<PeerId, DialState>, id: PeerId, addresses: readonly Address[]): void {
-    const row = rows.get(id);
-    if (row === undefined && addresses.length === 0) return;
-    if (row === undefined) {
-      const added = newRow(id, addresses, false);
-      rows.set(id, added);
+  #setPeer(states: Map<PeerId, DialState>, id: PeerId, addresses: readonly Address[]): void {
+    const state = states.get(id);
+    if (state === undefined && addresses.length === 0) return;
+    if (state === undefined) {
+      const added = newDialState(id, addresses, false);
+      states.set(id, added);
       this.#schedule(added);
-    } else if (!sameAddresses(row.addresses, addresses)) {
-      row.addresses = addresses;
-      this.#restart(row);
+    } else if (!sameAddresses(state.addresses, addresses)) {
+      state.addresses = addresses;
+      this.#restart(state);
     }
   }
 
-  #restart(row: DialState): void {
-    row.attempts = 0;
-    row.awayMs = 0;
-    clear(row);
-    this.#schedule(row);
+  #restart(state: DialState): void {
+    state.attempts = 0;
+    state.awayMs = 0;
+    cancelTimer(state);
+    this.#schedule(state);
   }
 
   /** These peers are up or needed: cancels their long backoff, and restarts their offline time. */
   expect(ids: readonly PeerId[]): void {
     for (const id of ids) {
       this.#expect(this.#peers.get(id));
-      this.#expect(this.#far.get(id));
+      this.#expect(this.#dhtPeers.get(id));
     }
   }
 
   /** {@link expect} for all peers and seeds. */
   expectAll(): void {
-    for (const row of this.#rows()) this.#expect(row);
+    for (const state of this.#states()) this.#expect(state);
   }
 
-  #expect(row: DialState | undefined): void {
-    if (row === undefined) return;
-    row.awayMs = 0;
-    if (row.isResting) this.#restart(row);
+  #expect(state: DialState | undefined): void {
+    if (state === undefined) return;
+    state.awayMs = 0;
+    if (state.isResting) this.#restart(state);
   }
 
   /** Adding a known seed again restarts its attempts: a peer that had moved may be back at that address. */
@@ -156,52 +156,56 @@ export class Dialler {
       return;
     }
     const addresses = seed.id === null ? [seed] : this.#addressesOf(seed.id, [seed]);
-    const row = newRow(null, addresses, true);
-    this.#seeds.set(name, row);
-    this.#schedule(row);
+    const state = newDialState(null, addresses, true);
+    this.#seeds.set(name, state);
+    this.#schedule(state);
   }
 
   /** Records which peer answered at `address`. A null `id` means this peer itself, and drops the address. */
   learned(target: DialTarget, id: PeerId | null, address: Address): void {
-    const row = target as DialState;
-    if (id === null) row.addresses = row.addresses.filter((each) => !sameAddress(each, address));
-    else if (row.seed) row.id = id;
+    const state = target as DialState;
+    if (id === null)
+      state.addresses = state.addresses.filter((each) => !sameAddress(each, address));
+    else if (state.seed) state.id = id;
   }
 
   /** An attempt has failed. `refused`: for a reason that only a user can change. */
   failed(target: DialTarget, refused: boolean): void {
-    const row = target as DialState;
-    row.busy = false;
-    row.attempts++;
-    this.#schedule(row, refused ? REDIAL_REFUSED_MS : this.#wait(row));
+    const state = target as DialState;
+    state.busy = false;
+    state.attempts++;
+    this.#schedule(state, refused ? REDIAL_REFUSED_MS : this.#nextDelayMs(state));
   }
 
   /** A connection to this peer is up. `target`: the attempt that made it, if this side dialled. */
   linked(id: PeerId, target: DialTarget | null): void {
-    for (const row of this.#rows()) if (row.id === id) clear(row);
+    for (const state of this.#states()) if (state.id === id) cancelTimer(state);
     if (target === null) return;
-    const row = target as DialState;
-    row.busy = false;
-    if (row.id !== id) this.failed(target, true);
+    const state = target as DialState;
+    state.busy = false;
+    if (state.id !== id) this.failed(target, true);
   }
 
   /** The connection has closed. `good`: it lasted long enough to reset the backoff. */
   lost(id: PeerId, how: { readonly good: boolean; readonly refused: boolean }): void {
-    for (const row of this.#rows()) {
-      if (row.id !== id) continue;
-      row.awayMs = 0;
-      if (row.isResting) clear(row);
-      if (row.busy) continue;
-      row.attempts = how.good ? 0 : row.attempts + 1;
-      this.#schedule(row, how.refused ? REDIAL_REFUSED_MS : this.#wait(row));
+    for (const state of this.#states()) {
+      if (state.id !== id) continue;
+      state.awayMs = 0;
+      if (state.isResting) cancelTimer(state);
+      if (state.busy) continue;
+      state.attempts = how.good ? 0 : state.attempts + 1;
+      this.#schedule(state, how.refused ? REDIAL_REFUSED_MS : this.#nextDelayMs(state));
     }
   }
 
-  /** Whether this attempt goes to the last of a member's addresses. */
+  /**
+   * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the DHT attempts count.
+   * False for a seed.
+   */
   isLast(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const triesAllRoutes = addresses.some(isFar) || !this.#far.has(id);
+    const triesAllRoutes = addresses.some(isDhtAddress) || !this.#dhtPeers.has(id);
     return triesAllRoutes && (attempts + 1) % addresses.length === 0;
   }
 
@@ -214,59 +218,65 @@ export class Dialler {
     return this.#overrides.get(id) ?? advertised;
   }
 
-  *#rows(): Iterable<DialState> {
+  *#states(): Iterable<DialState> {
     yield* this.#peers.values();
-    yield* this.#far.values();
+    yield* this.#dhtPeers.values();
     yield* this.#seeds.values();
   }
 
   /** The backoff doubles with each round through the addresses; up to half of it is jitter. */
-  #wait(row: DialState): number {
-    const count = Math.max(1, row.addresses.length);
-    if (row.attempts % count !== 0) return 0;
-    const rounds = Math.max(0, Math.min(row.attempts / count, 16) - 1);
-    const [first, longest] = row.addresses.some(isFar)
+  #nextDelayMs(state: DialState): number {
+    const count = Math.max(1, state.addresses.length);
+    if (state.attempts % count !== 0) return 0;
+    const rounds = Math.max(0, Math.min(state.attempts / count, 16) - 1);
+    const [first, longest] = state.addresses.some(isDhtAddress)
       ? [REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
-    const away = this.#awayWait(row);
-    row.isResting = away > longest;
-    const most = row.isResting ? away : Math.min(longest, first * 2 ** rounds);
+    const away = this.#offlineDelayMs(state);
+    state.isResting = away > longest;
+    const most = state.isResting ? away : Math.min(longest, first * 2 ** rounds);
     const wait = most * (0.5 + this.#owner.random() / 2);
-    row.awayMs += wait;
+    state.awayMs += wait;
     return wait;
   }
 
   /** The backoff for an offline peer grows with its offline time, and with the number of offline peers. */
-  #awayWait(row: DialState): number {
+  #offlineDelayMs(state: DialState): number {
     // A joining peer has no members that would dial it, so it keeps dialling often.
     if (this.#listed.size === 0) return 0;
     const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
     const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);
-    return Math.min(longest, row.awayMs * REDIAL_AWAY_SHARE);
+    return Math.min(longest, state.awayMs * REDIAL_AWAY_SHARE);
   }
 
-  #schedule(row: DialState, waitMs = row.addresses.some(isFar) ? REDIAL_FAR_FIRST_MS : 0): void {
-    if (!this.#running || row.busy || row.timer !== null) return;
+  #schedule(
+    state: DialState,
+    waitMs = state.addresses.some(isDhtAddress) ? REDIAL_FAR_FIRST_MS : 0,
+  ): void {
+    if (!this.#running || state.busy || state.timer !== null) return;
     // An attempt may end after its peer was taken off the list.
-    const id = row.id as PeerId;
-    if (!row.seed && this.#peers.get(id) !== row && this.#far.get(id) !== row) return;
-    row.timer = setTimeout(() => {
-      clear(row);
-      this.#dial(row);
+    const id = state.id as PeerId;
+    if (!state.seed && this.#peers.get(id) !== state && this.#dhtPeers.get(id) !== state) return;
+    state.timer = setTimeout(() => {
+      cancelTimer(state);
+      this.#dial(state);
     }, waitMs);
   }
 
-  #dial(row: DialState): void {
-    const address = row.addresses[row.attempts % Math.max(1, row.addresses.length)];
+  #dial(state: DialState): void {
+    const address = state.addresses[state.attempts % Math.max(1, state.addresses.length)];
     const listed =
-      row.seed && row.id !== null && (this.#peers.has(row.id) || this.#far.has(row.id));
-    if (address === undefined || listed || (row.id !== null && this.#owner.linked(row.id))) return;
-    row.busy = true;
-    this.#owner.open(row, address);
+      state.seed &&
+      state.id !== null &&
+      (this.#peers.has(state.id) || this.#dhtPeers.has(state.id));
+    if (address === undefined || listed || (state.id !== null && this.#owner.linked(state.id)))
+      return;
+    state.busy = true;
+    this.#owner.open(state, address);
   }
 }
 
-function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean): DialState {
+function newDialState(id: PeerId | null, addresses: readonly Address[], seed: boolean): DialState {
   return {
     id,
     seed,
@@ -279,13 +289,13 @@ function newRow(id: PeerId | null, addresses: readonly Address[], seed: boolean)
   };
 }
 
-function clear(row: DialState): void {
-  if (row.timer !== null) clearTimeout(row.timer);
-  row.timer = null;
-  row.isResting = false;
+function cancelTimer(state: DialState): void {
+  if (state.timer !== null) clearTimeout(state.timer);
+  state.timer = null;
+  state.isResting = false;
 }
 
-function isFar(address: Address): boolean {
+function isDhtAddress(address: Address): boolean {
   return dhtKeyOf(address) !== null;
 }
 

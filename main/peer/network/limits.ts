@@ -51,8 +51,8 @@ export const PAGE_CONNECTION_LIMITS = {
 };
 
 /**
- * Reads a second from all HTTP connections of the page server, each of at most one request. Beyond it they wait their turn.
- * It exceeds the rate of new connections, so the wait is bounded.
+ * Reads a second from all HTTP connections of the page server, each of at most one request. Further reads are queued. The limit
+ * exceeds the rate of new connections, so the wait is bounded.
  */
 export const PAGE_READS_A_SECOND = 2_400;
 
@@ -72,8 +72,8 @@ export const UNAUTHENTICATED_TOKENS_MAX = 32;
 export const TOKENS_RESERVED_FOR_KNOWN = 50;
 
 /**
- * A source must leave as many tokens in the shared bucket as it has made recent attempts, up to this many. Without
- * competition this does not slow it down.
+ * A source gets a token from the shared bucket only if as many tokens remain as it has made recent attempts, up to this many. So
+ * busy sources are refused first, and are not slowed down while no other source competes.
  */
 export const SOURCE_PENALTY_MAX = 200;
 
@@ -96,15 +96,15 @@ export const KNOWN_ADDRESSES_MAX = 1_000;
 export const TRACKED_SOURCES_MAX = 10_000;
 
 /**
- * Bytes a second that this peer reads from all peers together that have never been voters: up to a tenth of one core.
- * An honest one sends a few kilobytes a second.
+ * The read budget: bytes a second that this peer reads from all strangers together (peers that were never voters, and are no
+ * learners). That takes up to a tenth of one CPU core. An honest stranger sends a few kilobytes a second.
  */
 export const STRANGERS_BYTES_PER_SECOND = 2 * 1024 * 1024;
 
-/** Weight of a frame in that budget, bytes: the fixed cost of handling one. */
+/** Weight of a frame in the read budget, bytes: the fixed cost of handling one. */
 export const FRAME_COSTS_BYTES = 1024;
 
-/** Weight of a read in that budget, bytes: even a one-byte chunk takes up to 20 µs. */
+/** Weight of a read in the read budget, bytes: even a one-byte chunk takes up to 20 µs. */
 export const READ_COSTS_BYTES = 512;
 
 /**
@@ -128,7 +128,10 @@ export const CHUNK_OVERHEAD_BYTES = 700;
  */
 export const READ_AHEAD_BYTES = 1;
 
-/** The most memory that these 64 KiB take as chunks, bytes: a TLS record has 22 bytes of overhead. */
+/**
+ * The most memory that a paused connection holds, bytes: one read of 64 KiB, split into the smallest chunks. Each chunk is one
+ * TLS record, which has 22 bytes of overhead.
+ */
 export const PAUSED_BYTES = 2 * 1024 * 1024;
 
 /**
@@ -177,7 +180,7 @@ export const READ_PAUSE_MS_MIN = 20;
  */
 export const NETWORK_POLL_MS = 500;
 
-/** TCP connect timeout, milliseconds; in a LAN a host accepts or refuses within one. */
+/** TCP connect timeout, milliseconds. In a LAN a host accepts or refuses within a millisecond. */
 export const CONNECT_MS = 1_500;
 
 /**
@@ -220,7 +223,7 @@ export const RELAY_WINDOW_BYTES = 128 * 1024;
 export const RELAY_SEGMENT_BYTES = 16 * 1024;
 
 /**
- * Calls a second that a relay forwards from one peer to another. The callee accepts a bounded number through each
+ * New streams a second that a relaying member opens from one peer to another. The callee accepts a bounded number through each
  * relay, and one caller must not use them all up.
  */
 export const RELAY_CALLS_A_SECOND = 2;
@@ -295,8 +298,8 @@ export const REDIAL_REFUSED_MS = 10_000;
 export const STABLE_CONNECTION_MS = 1_000;
 
 /**
- * How long the report of a closed connection may be held back while a redial checks whether the peer still listens,
- * milliseconds. The port of a dead process refuses within one; a timeout proves nothing.
+ * How long the report of a closed connection may be held back while a redial checks whether the peer still listens, milliseconds.
+ * The port of a dead process refuses within a millisecond; a timeout proves nothing.
  */
 export const LIVENESS_CHECK_MS = 300;
 

@@ -35,8 +35,8 @@ interface Redial {
 /** Holds back the reports of closed connections until their checks are done. */
 export class LivenessChecks {
   readonly #owner: LivenessOwner;
-  readonly #open = new Map<PeerId, Redial>();
-  readonly #short = new Map<PeerId, { readonly nonce: number; readonly count: number }>();
+  readonly #running = new Map<PeerId, Redial>();
+  readonly #shortLived = new Map<PeerId, { readonly nonce: number; readonly count: number }>();
 
   constructor(owner: LivenessOwner) {
     this.#owner = owner;
@@ -44,7 +44,7 @@ export class LivenessChecks {
 
   /** Whether a check of this peer is running. */
   has(id: PeerId): boolean {
-    return this.#open.has(id);
+    return this.#running.has(id);
   }
 
   /** Starts a check after a connection that lasted `livedMs`. A null `address` skips the redial. */
@@ -53,21 +53,21 @@ export class LivenessChecks {
     livedMs: number,
     address: Address | null,
   ): void {
-    const before = this.#short.get(id);
+    const before = this.#shortLived.get(id);
     const inARow = before?.nonce === nonce ? before.count : 0;
     const count = livedMs >= STABLE_CONNECTION_MS ? 0 : inARow + 1;
-    this.#short.set(id, { nonce, count });
+    this.#shortLived.set(id, { nonce, count });
     if (address === null || count > SHORT_LINKS_MAX) {
       this.#owner.decided(id, false, count);
       return;
     }
     const timer = setTimeout(() => this.decide(id, false), LIVENESS_CHECK_MS);
-    this.#open.set(id, { address, timer, tries: 1 });
+    this.#running.set(id, { address, timer, tries: 1 });
     this.#owner.redial(id, address);
   }
 
   redialled(id: PeerId, found: RedialOutcome): void {
-    const redial = this.#open.get(id);
+    const redial = this.#running.get(id);
     if (redial === undefined) return;
     if (found !== 'cut' || redial.tries >= TRIES) {
       this.decide(id, found === 'gone');
@@ -75,22 +75,22 @@ export class LivenessChecks {
     }
     redial.tries++;
     setTimeout(() => {
-      if (this.#open.get(id) === redial) this.#owner.redial(id, redial.address);
+      if (this.#running.get(id) === redial) this.#owner.redial(id, redial.address);
     }, redial.tries);
   }
 
   /** Ends the check and reports its result, unless that has happened already. */
   decide(id: PeerId, isGone: boolean): void {
-    const redial = this.#open.get(id);
+    const redial = this.#running.get(id);
     if (redial === undefined) return;
     clearTimeout(redial.timer);
-    this.#open.delete(id);
-    this.#owner.decided(id, isGone, this.#short.get(id)?.count ?? 0);
+    this.#running.delete(id);
+    this.#owner.decided(id, isGone, this.#shortLived.get(id)?.count ?? 0);
   }
 
   /** Cancels all checks without reporting them. */
   stop(): void {
-    for (const { timer } of this.#open.values()) clearTimeout(timer);
-    this.#open.clear();
+    for (const { timer } of this.#running.values()) clearTimeout(timer);
+    this.#running.clear();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The mailbox's view of Nostr relays. One implementation (nostr/) serves all groups of an app, with one socket and one rate
- * limit per relay. It opens a socket only while a subscription or a post needs it.
+ * The mailbox's interface to Nostr relays. One implementation (main/peer/mailbox/nostr) serves all groups of an app, with one
+ * socket and one rate limit per relay. It opens a socket only while a subscription or a post needs it.
  */
 import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
 
@@ -62,7 +62,7 @@ export interface OutgoingItem {
 
 export interface PostRequest {
   readonly relays: readonly string[];
-  /** Read each time tokens are handed out, so it may change while the request waits. `signalling` events are ephemeral. */
+  /** Read each time rate-limit tokens are handed out, so it may change while the request waits. */
   readonly priority: () => PostPriority;
   /**
    * Called at most once, when the rate limit allows the post, so that the content and its recipients are current. The event
@@ -90,7 +90,10 @@ export interface Relays {
   readonly post: (request: PostRequest) => Promise<PostResult | null>;
   /** Whether the relay serves the event with this id when asked for it. Null if it gives no complete answer. */
   readonly holds: (relay: string, id: string) => Promise<boolean | null>;
-  /** How many events could go to the relay at once. 0 while it is not connected, or is left alone after a fault. */
+  /**
+   * How many events the rate limit would let go to the relay now. 0 while the relay is not connected, or during the backoff after
+   * a fault.
+   */
   readonly tokensOf: (relay: string) => number;
   readonly statusOf: (relay: string) => RelayStatus;
   /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s. */

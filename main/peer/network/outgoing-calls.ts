@@ -51,8 +51,8 @@ interface OutboundOwner {
   readonly listening: () => Listening | null;
 }
 
-/** Why this side dialled. */
-interface Call {
+/** One outbound attempt, and what it is for. */
+interface DialAttempt {
   readonly target: DialTarget | null;
   /** For a liveness check: the peer whose connection has just closed. */
   readonly redial: PeerId | null;
@@ -64,9 +64,9 @@ export class OutboundConnections {
   readonly #dialler: Dialler;
   readonly #liveness: LivenessChecks;
   /** The attempt behind each outbound connection. */
-  readonly #answered = new WeakMap<Connection, Call>();
+  readonly #attempts = new WeakMap<Connection, DialAttempt>();
   /** Peers that are being dialled through a relay. */
-  readonly #calling = new Set<PeerId>();
+  readonly #diallingByRelay = new Set<PeerId>();
   /** The last reported cause for each unusable seed. */
   readonly #deadEnds = new Map<string, JoinFailureCause>();
   readonly #seeds: SeedAddress[] = [];
@@ -155,35 +155,36 @@ export class OutboundConnections {
     return this.#owner.links.get(id)?.connection.isRelayed === false;
   }
 
-  async #dial(call: Call): Promise<void> {
+  async #dial(call: DialAttempt): Promise<void> {
     const { transport, isClosing, links } = this.#owner;
     if (isClosing()) return;
     const linked = [...links.values()].flatMap(({ peer }) => parseAddressList(peer.address));
     const channel = await transport.dial(call.address, linked);
-    if (channel.ok) this.#greet(channel.value, call);
+    if (channel.ok) this.#startHandshake(channel.value, call);
     else if (!isClosing()) this.#unreached(call, channel.error);
   }
 
-  #greet(channel: Channel, call: Call): void {
+  #startHandshake(channel: Channel, call: DialAttempt): void {
     const connection = this.#owner.connect(channel);
-    if (connection !== null) this.#answered.set(connection, call);
+    if (connection !== null) this.#attempts.set(connection, call);
   }
 
   /** Asks connected members to relay to a peer that answers at none of its addresses. */
   async #dialThroughRelay(target: DialTarget, address: Address): Promise<void> {
     const { id } = target;
     if (id === null || !this.#dialler.isLast(target)) return;
-    if (this.#calling.has(id) || this.#owner.links.has(id) || this.#liveness.has(id)) return;
-    this.#calling.add(id);
+    if (this.#diallingByRelay.has(id) || this.#owner.links.has(id) || this.#liveness.has(id))
+      return;
+    this.#diallingByRelay.add(id);
     const channel = await this.#owner.relay.dial(id, this.#relaysTo(id));
-    this.#calling.delete(id);
-    if (channel !== null) this.#greet(channel, { target: null, redial: null, address });
+    this.#diallingByRelay.delete(id);
+    if (channel !== null) this.#startHandshake(channel, { target: null, redial: null, address });
   }
 
   /**
-   * The members to try as relays, in turn, until the peer is connected. A peer that has never been a voter is skipped:
-   * the holder of an old invite could stall the attempt by never answering. The order starts at a random member,
-   * because one may answer the call and then forward nothing.
+   * The members to try as relays, one after another, until the peer is connected. Strangers (never a voter, and no learner) are
+   * skipped: the holder of an old invite could stall the attempt by never answering. The order starts at a random member, because
+   * a relay may accept the stream and then forward nothing.
    */
   *#relaysTo(id: PeerId): Iterable<PeerId> {
     const { isClosing, links, options } = this.#owner;
@@ -198,7 +199,7 @@ export class OutboundConnections {
   }
 
   /** The transport could not open a channel. */
-  #unreached({ address, redial, target }: Call, { kind, why }: DialFailure): void {
+  #unreached({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
     this.#owner.options.log.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) {
       const found = kind === 'refused' ? 'gone' : kind === 'cut' ? 'cut' : 'unknown';
@@ -222,19 +223,19 @@ export class OutboundConnections {
 
   /** Whether a connection came of dialling a seed. */
   isToSeed(connection: Connection): boolean {
-    return this.#answered.get(connection)?.target?.seed === true;
+    return this.#attempts.get(connection)?.target?.seed === true;
   }
 
   /** Records the id in the other side's HELLO; null if this peer has dialled itself. */
   onHello(id: PeerId | null, connection: Connection): void {
-    const call = this.#answered.get(connection);
+    const call = this.#attempts.get(connection);
     if (call?.target) this.#dialler.learned(call.target, id, call.address);
   }
 
   /** The connection's handshake is complete. */
   linked(id: PeerId, connection: Connection): void {
     this.#liveness.decide(id, false);
-    const call = this.#answered.get(connection);
+    const call = this.#attempts.get(connection);
     if (call !== undefined) this.#deadEnds.delete(formatAddress(call.address));
     // While the connection is relayed, dialling continues in search of a direct one.
     if (!connection.isRelayed) this.#dialler.linked(id, call?.target ?? null);
@@ -242,10 +243,10 @@ export class OutboundConnections {
 
   /** A connection has closed during its handshake. */
   failed(connection: Connection, ending: ConnectionEnd): void {
-    const call = this.#answered.get(connection);
+    const call = this.#attempts.get(connection);
     if (call === undefined || ending.stage === 'up') return;
     const { address, redial, target } = call;
-    if (redial !== null) this.#liveness.redialled(redial, foundBy(ending));
+    if (redial !== null) this.#liveness.redialled(redial, redialOutcomeOf(ending));
     if (target === null) return;
     const deadEnd = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
     if (deadEnd !== null) this.#reportDeadEnd(address, deadEnd, ending.why);
@@ -284,7 +285,7 @@ export class OutboundConnections {
 }
 
 /** Classifies a redial that was accepted and then closed. */
-function foundBy({ stage, refusal }: ConnectionEnd): RedialOutcome {
+function redialOutcomeOf({ stage, refusal }: ConnectionEnd): RedialOutcome {
   return stage === 'knock' && refusal === null ? 'cut' : 'unknown';
 }
 

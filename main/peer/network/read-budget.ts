@@ -1,6 +1,6 @@
 /**
- * Throttles reading from peers that have never been voters. The holder of an old invite can send at line rate;
- * backpressure keeps what exceeds its share on the sender's machine, and other peers are unaffected.
+ * Throttles reading from strangers: peers that were never voters, and are no learners. The holder of an old invite can send at
+ * line rate; backpressure keeps what exceeds its share on the sender's machine, and other peers are unaffected.
  */
 import {
   FRAME_COSTS_BYTES,

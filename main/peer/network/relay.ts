@@ -20,11 +20,11 @@ import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
  * The connection limiter counts all callers behind one relay as one source. Only the relay says who is calling, and it
  * could invent callers until no other peer gets in.
  */
-function placeBehind(through: PeerId): string {
+function limiterSourceOf(through: PeerId): string {
   return `behind peer ${through}`;
 }
 
-const PARTS = ['call', 'data', 'more', 'end', 'cut'] as const;
+const SEGMENT_KINDS = ['call', 'data', 'more', 'end', 'cut'] as const;
 
 export interface RelayOwner extends Pick<TransportOwner, 'enter' | 'accepted'> {
   /** Sends a frame to this peer, if it is connected. */
@@ -74,10 +74,10 @@ export class Relay {
     const r = new ByteReader(payload);
     const kind = r.u8();
     const call = { peer: r.peer(), number: r.u32(), isCaller: r.flag() };
-    const part = readPart(r);
-    if (part === null || r.error !== null) return false;
-    if (kind === FRAME.passed) this.#take(from, call, part);
-    else this.#passOn(from, call, part);
+    const segment = readSegment(r);
+    if (segment === null || r.error !== null) return false;
+    if (kind === FRAME.passed) this.#receiveAsEndpoint(from, call, segment);
+    else this.#forward(from, call, segment);
     return true;
   }
 
@@ -105,17 +105,17 @@ export class Relay {
     });
   }
 
-  #take(through: PeerId, call: Call, part: RelaySegment): void {
+  #receiveAsEndpoint(through: PeerId, call: Call, segment: RelaySegment): void {
     const own = reversed(call);
-    const end = this.#ends.get(nameOf(through, own));
-    if (end !== undefined) end.stream.receive(part);
-    else if (part.kind === 'call' && call.isCaller) this.#answer(through, own);
-    else if (part.kind !== 'cut') this.#send(through, own, { kind: 'cut' });
+    const end = this.#ends.get(streamKeyOf(through, own));
+    if (end !== undefined) end.stream.receive(segment);
+    else if (segment.kind === 'call' && call.isCaller) this.#answer(through, own);
+    else if (segment.kind !== 'cut') this.#send(through, own, { kind: 'cut' });
   }
 
   #answer(through: PeerId, call: Call): void {
     const stream = this.#open(through, call, () => slot?.release());
-    const slot: LimiterSlot | null = this.#owner.enter(placeBehind(through), () =>
+    const slot: LimiterSlot | null = this.#owner.enter(limiterSourceOf(through), () =>
       stream.destroy(),
     );
     if (slot === null) {
@@ -130,12 +130,12 @@ export class Relay {
 
   /** Opens the local end of a stream; `call` is as this end sends it. */
   #open(through: PeerId, call: Call, closed: () => void): RelayedStream {
-    const name = nameOf(through, call);
+    const name = streamKeyOf(through, call);
     const stream = new RelayedStream(this.#openTunnel, {
-      send: (part) => {
+      send: (segment) => {
         // A hostile remote end may grant credit for bytes that have not even left.
-        if (part.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
-        else this.#send(through, call, part);
+        if (segment.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
+        else this.#send(through, call, segment);
       },
       closed: () => {
         this.#ends.delete(name);
@@ -146,16 +146,16 @@ export class Relay {
     return stream;
   }
 
-  #send(through: PeerId, call: Call, part: RelaySegment): void {
-    this.#owner.send(through, relayFrame(FRAME.pass, call, part));
+  #send(through: PeerId, call: Call, segment: RelaySegment): void {
+    this.#owner.send(through, relayFrame(FRAME.pass, call, segment));
   }
 
-  #passOn(from: PeerId, call: Call, part: RelaySegment): void {
-    const isCall = part.kind === 'call' && call.isCaller;
-    const isWelcome = (): boolean => !isCall || this.#mayCall(from, call.peer);
-    if (this.#owner.hasRoom(call.peer) && isWelcome()) {
-      this.#owner.send(call.peer, relayFrame(FRAME.passed, { ...call, peer: from }, part));
-    } else if (part.kind !== 'cut') {
+  #forward(from: PeerId, call: Call, segment: RelaySegment): void {
+    const isCall = segment.kind === 'call' && call.isCaller;
+    const isWithinRateLimit = (): boolean => !isCall || this.#mayCall(from, call.peer);
+    if (this.#owner.hasRoom(call.peer) && isWithinRateLimit()) {
+      this.#owner.send(call.peer, relayFrame(FRAME.passed, { ...call, peer: from }, segment));
+    } else if (segment.kind !== 'cut') {
       this.#owner.send(from, relayFrame(FRAME.passed, reversed(call), { kind: 'cut' }));
     }
   }
@@ -175,7 +175,7 @@ function reversed(call: Call): Call {
   return { ...call, isCaller: !call.isCaller };
 }
 
-function nameOf(through: PeerId, { peer, number, isCaller }: Call): string {
+function streamKeyOf(through: PeerId, { peer, number, isCaller }: Call): string {
   return [through, peer, number, isCaller].join(' ');
 }
 
@@ -183,7 +183,7 @@ function nameOf(through: PeerId, { peer, number, isCaller }: Call): string {
 export function relayFrame(
   kind: typeof FRAME.pass | typeof FRAME.passed,
   { peer, number, isCaller }: Call,
-  part: RelaySegment,
+  segment: RelaySegment,
 ): Uint8Array {
   const w = new ByteWriter();
   w.reset(HEADER_BYTES);
@@ -191,15 +191,15 @@ export function relayFrame(
   w.peer(peer);
   w.u32(number);
   w.u8(isCaller ? 1 : 0);
-  w.u8(PARTS.indexOf(part.kind));
-  if (part.kind === 'data') w.bytes(part.bytes);
-  if (part.kind === 'more') w.u32(part.count);
+  w.u8(SEGMENT_KINDS.indexOf(segment.kind));
+  if (segment.kind === 'data') w.bytes(segment.bytes);
+  if (segment.kind === 'more') w.u32(segment.count);
   return sealFrame(w.take());
 }
 
 /** Null for an unknown kind. */
-function readPart(r: ByteReader): RelaySegment | null {
-  const kind = PARTS[r.u8()];
+function readSegment(r: ByteReader): RelaySegment | null {
+  const kind = SEGMENT_KINDS[r.u8()];
   switch (kind) {
     case 'data':
       return { kind, bytes: r.bytes(r.remaining) };

@@ -19,7 +19,7 @@ export type RelaySegment =
 
 interface RelayedStreamOwner {
   /** Sends a segment to the other end. */
-  readonly send: (part: RelaySegment) => void;
+  readonly send: (segment: RelaySegment) => void;
   readonly closed: () => void;
 }
 
@@ -28,7 +28,7 @@ export class RelayedStream {
   readonly tunnel: Tunnel;
   /** Called once, when the other end has answered the call. */
   onAnswered: (() => void) | null = null;
-  readonly #sendPart: (part: RelaySegment) => void;
+  readonly #sendSegment: (segment: RelaySegment) => void;
   /** Bytes that may be sent before the other end grants more. */
   #credit = RELAY_WINDOW_BYTES;
   #pendingWrite: { readonly bytes: Uint8Array; readonly done: () => void } | null = null;
@@ -37,7 +37,7 @@ export class RelayedStream {
   #isCut = false;
 
   constructor(openTunnel: OpenTunnel, { send, closed }: RelayedStreamOwner) {
-    this.#sendPart = send;
+    this.#sendSegment = send;
     this.tunnel = openTunnel({
       write: (bytes, done) => {
         this.#pendingWrite = { bytes, done };
@@ -56,8 +56,8 @@ export class RelayedStream {
     this.tunnel.destroy(error);
   }
 
-  receive(part: RelaySegment): void {
-    switch (part.kind) {
+  receive(segment: RelaySegment): void {
+    switch (segment.kind) {
       case 'call': {
         const answered = this.onAnswered;
         this.onAnswered = null;
@@ -65,13 +65,13 @@ export class RelayedStream {
         return;
       }
       case 'data':
-        this.#unacknowledged += part.bytes.length;
+        this.#unacknowledged += segment.bytes.length;
         if (this.#unacknowledged > RELAY_WINDOW_BYTES)
           this.destroy(new Error('more than was asked for'));
-        else if (this.tunnel.push(part.bytes)) this.#grantCredit();
+        else if (this.tunnel.push(segment.bytes)) this.#grantCredit();
         return;
       case 'more':
-        this.#credit += part.count;
+        this.#credit += segment.count;
         this.#flush();
         return;
       case 'end':
@@ -86,11 +86,11 @@ export class RelayedStream {
   #flush(): void {
     while (this.#pendingWrite !== null && this.#credit > 0) {
       const { bytes, done } = this.#pendingWrite;
-      const now = bytes.subarray(0, Math.min(this.#credit, RELAY_SEGMENT_BYTES));
-      this.#credit -= now.length;
-      this.#sendPart({ kind: 'data', bytes: now });
-      const isAll = now.length === bytes.length;
-      this.#pendingWrite = isAll ? null : { bytes: bytes.subarray(now.length), done };
+      const chunk = bytes.subarray(0, Math.min(this.#credit, RELAY_SEGMENT_BYTES));
+      this.#credit -= chunk.length;
+      this.#sendSegment({ kind: 'data', bytes: chunk });
+      const isAll = chunk.length === bytes.length;
+      this.#pendingWrite = isAll ? null : { bytes: bytes.subarray(chunk.length), done };
       if (isAll) done();
     }
   }
@@ -98,7 +98,7 @@ export class RelayedStream {
   /** Grants are batched: below a quarter of the window the sender still has credit. */
   #grantCredit(): void {
     if (this.#unacknowledged < RELAY_WINDOW_BYTES / 4) return;
-    this.#sendPart({ kind: 'more', count: this.#unacknowledged });
+    this.#sendSegment({ kind: 'more', count: this.#unacknowledged });
     this.#unacknowledged = 0;
   }
 }

@@ -1,7 +1,6 @@
 /**
- * A transport listens, dials and moves bytes; it knows nothing of peers, groups or frames. Its channels must be
- * confidential and tamper-proof between their two endpoints. handshake.ts authenticates the endpoints, using the
- * channel's `binding`.
+ * A transport listens, dials and moves bytes; it knows nothing of peers, groups or frames. Its channels must be confidential and
+ * tamper-proof between their two endpoints. connection/handshake.ts authenticates the endpoints, using the channel's `binding`.
  */
 import type { PeerId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -14,7 +13,7 @@ export const BINDING_BYTES = 32;
 
 /** The route of a channel's bytes. */
 export type Route =
-  /** Plain TCP between the two machines. */
+  /** Without the DHT or a relaying member: TCP, a WebSocket or WebRTC. */
   | { readonly kind: 'direct' }
   /** Hole-punched through the DHT. */
   | { readonly kind: 'internet' }

@@ -48,20 +48,29 @@ export function metadataFor(
 }
 
 /**
- * The id to start with. A service keeps passing its configured id after a rollback has replaced it (rejoin.ts). That id
- * must not get its vote back, so the stored one is used.
+ * The id to start with. After a rollback has given the peer a new id (membership/rejoin.ts), a service still passes the old one
+ * from its configuration. The old id must not get its vote back, so the stored id is used if a voter set has the requested one
+ * with this key.
  */
-export async function effectiveId(asked: PeerId | null, store: LogStore): Promise<PeerId | null> {
+export async function effectiveId(
+  requestedId: PeerId | null,
+  store: LogStore,
+): Promise<PeerId | null> {
   const { durable, metadata } = store.stored;
-  if (asked === null || metadata === null || durable === null || asked === metadata.selfId)
-    return asked;
+  if (
+    requestedId === null ||
+    metadata === null ||
+    durable === null ||
+    requestedId === metadata.selfId
+  )
+    return requestedId;
   const { publicKey } = identityFromPrivateKey(metadata.privateKey);
   const lists = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
-  const wasAsked = lists.some(({ body }) => {
+  const wasOwnId = lists.some(({ body }) => {
     const voters = decodeVoters(body);
-    return voters.ok && voters.value.some(({ id, key }) => id === asked && key === publicKey);
+    return voters.ok && voters.value.some(({ id, key }) => id === requestedId && key === publicKey);
   });
-  return wasAsked ? metadata.selfId : asked;
+  return wasOwnId ? metadata.selfId : requestedId;
 }
 
 /** The id may change until a committed voter set has bound it. The peer's records name its key, not its id. */
@@ -77,24 +86,24 @@ function mayChangeId({ metadata, durable }: StoredState): boolean {
 export class MetadataStore {
   readonly #store: Pick<LogStore, 'saveMetadata' | 'stored'>;
   #stored: FolderMetadata | null;
-  #now: FolderMetadata;
+  #current: FolderMetadata;
 
   constructor(metadata: FolderMetadata, store: Pick<LogStore, 'saveMetadata' | 'stored'>) {
-    this.#now = metadata;
+    this.#current = metadata;
     this.#store = store;
     this.#stored = store.stored.metadata;
   }
 
   get current(): FolderMetadata {
-    return this.#now;
+    return this.#current;
   }
 
   /** Merges `change`, and resolves once the result is durable. Nothing is written if nothing has changed. */
   async update(change: Partial<FolderMetadata>): Promise<void> {
-    this.#now = { ...this.#now, ...change };
-    if (isSame(this.#now, this.#stored)) return;
-    this.#stored = this.#now;
-    await this.#store.saveMetadata(this.#now);
+    this.#current = { ...this.#current, ...change };
+    if (isSame(this.#current, this.#stored)) return;
+    this.#stored = this.#current;
+    await this.#store.saveMetadata(this.#current);
   }
 }
 

@@ -111,13 +111,13 @@ export interface PeerOptions {
    */
   readonly learner?: boolean;
   /**
-   * Asked before each batch of a catch-up, which waits for the promise; null lets it go on. With this option the first batch
-   * also waits for the recent messages: in a browser, the history would compete with them for the one thread.
+   * Called before each batch of a catch-up. The batch waits for the returned promise; null means no wait. With this option the
+   * first batch also waits for the recent messages: in a browser, the history would compete with them for the only thread.
    */
   readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
   /** Without these options the peer stays out of the mailbox, and contacts no relay. */
   readonly mailbox?: MailboxOptions | null;
-  /** The platform's if left out. With null this peer rings no phone, and leaves that to the others. */
+  /** The Web Push transport; the platform's if left out. With null this peer sends no pushes, and leaves that to the other members. */
   readonly pushTransport?: PushTransport | null;
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
   readonly webRtc?: WebRtcOptions | null;
@@ -132,7 +132,7 @@ export interface PeerOptions {
   readonly presence?: {
     /** The user's read position, sent to each peer that connects; 0 to keep it private. */
     readonly readTo: () => Seq;
-    /** Goes with `readTo`; undefined if there are none, or they are private. */
+    /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
     readonly pendingReads?: () => PendingReads | undefined;
     /** The user's read position, also if it is not shared. */
     readonly readHere?: () => Seq;
@@ -174,7 +174,7 @@ export const DEFAULT_PORT = 6001;
 
 /** Fails with BAD_OPTION. */
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
-  const wrong = wrongIdentity(options);
+  const wrong = idPortOrNameError(options);
   if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
   const invite = invitationIn(options);
   if (invite?.ok === false) return badOption(invite.error);
@@ -216,7 +216,7 @@ function invitationIn({
     : err('a device link goes with no invite link and no code');
 }
 
-function wrongIdentity({ id, port, name, groupName = null }: PeerOptions): Rejection | null {
+function idPortOrNameError({ id, port, name, groupName = null }: PeerOptions): Rejection | null {
   if (id !== null && !(Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX)) {
     return { message: `the id must be a whole number from 1 to ${PEER_ID_MAX}` };
   }

@@ -1,7 +1,8 @@
 /**
- * Seals and opens the content of NOTE records. It is a mailbox envelope (envelope.ts) of `channel 1 · content`, between the
- * devices' Ed25519 keys in their X25519 form (libsodium's `crypto_sign_ed25519_pk_to_curve25519`). So a recipient has to
- * publish nothing, and the record does not name it.
+ * Encrypts and decrypts the content of NOTE records. That content is a mailbox envelope (main/peer/mailbox/envelope.ts) around
+ * one channel byte and the note's bytes. It uses the devices' Ed25519 keys, converted to X25519 as by libsodium's
+ * `crypto_sign_ed25519_pk_to_curve25519`. So a recipient need not publish an encryption key, and the record does not name its
+ * recipients.
  */
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import type { PeerKey } from '../../../shared/model.ts';
@@ -24,7 +25,7 @@ export function x25519PublicKeyOf(secret: Uint8Array): string {
 
 export class NoteSealer {
   readonly #sealer: Sealer;
-  readonly #boxes = new Map<PeerKey, string | null>();
+  readonly #x25519Keys = new Map<PeerKey, string | null>();
 
   /** `secret` is an X25519 private key. */
   constructor(secret: Uint8Array) {
@@ -35,9 +36,9 @@ export class NoteSealer {
     return new NoteSealer(ed25519.utils.toMontgomerySecret(privateKey));
   }
 
-  /** Keys that are not on the curve, or of low order, are left out. */
+  /** `to` are Ed25519 device keys, and `boxes` further X25519 public keys. Keys that are not on the curve, or of low order, are skipped. */
   seal(note: OpenedNote, to: readonly PeerKey[], boxes: readonly string[]): Uint8Array {
-    const recipients = new Set([...to.flatMap((key) => this.#boxOf(key) ?? []), ...boxes]);
+    const recipients = new Set([...to.flatMap((key) => this.#x25519KeyOf(key) ?? []), ...boxes]);
     const plain = concatBytes(Uint8Array.of(note.channel), note.content);
     return this.#sealer.seal(plain, [...recipients], { smallest: SMALLEST_BYTES });
   }
@@ -45,13 +46,13 @@ export class NoteSealer {
   /** Null unless `author` has sealed it for this key: a member cannot pass off another's note as its own. */
   open(author: PeerKey, sealed: Uint8Array): OpenedNote | null {
     const opened = this.#sealer.open(sealed);
-    if (!opened.ok || opened.value.box !== this.#boxOf(author)) return null;
+    if (!opened.ok || opened.value.box !== this.#x25519KeyOf(author)) return null;
     const [channel] = opened.value.content;
     return channel === undefined ? null : { channel, content: opened.value.content.slice(1) };
   }
 
-  #boxOf(key: PeerKey): string | null {
-    let box = this.#boxes.get(key);
+  #x25519KeyOf(key: PeerKey): string | null {
+    let box = this.#x25519Keys.get(key);
     if (box === undefined) {
       try {
         box = hexOf(ed25519.utils.toMontgomery(bytesOfHex(key)));
@@ -59,7 +60,7 @@ export class NoteSealer {
         // The library refuses bytes that are no point of the curve.
         box = null;
       }
-      this.#boxes.set(key, box);
+      this.#x25519Keys.set(key, box);
     }
     return box;
   }

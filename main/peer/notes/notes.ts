@@ -90,7 +90,7 @@ export class Notes {
     });
   }
 
-  /** Once this is true, a read may miss notes. */
+  /** True once the peer is closing. From then on {@link read} may miss notes. */
   get isClosed(): boolean {
     return this.#deps.lifecycle.isClosing;
   }
@@ -114,7 +114,7 @@ export class Notes {
     const open = this.#opener(channel, query);
     let next = query.from ?? 1;
     const report = (note: Note | null): void => {
-      if (note === null || !this.#subscribers.has(hear)) return;
+      if (note === null || !this.#subscribers.has(onMessage)) return;
       // The replay may have read an entry that is committed but not yet applied.
       if (note.seq !== null && note.seq < next) return;
       if (note.seq !== null) next = note.seq + 1;
@@ -124,27 +124,27 @@ export class Notes {
         this.#deps.log.warn('note-not-handled', { channel, why: String(error) });
       }
     };
-    const hear = (message: Message, seq: Seq | null): void => {
+    const onMessage = (message: Message, seq: Seq | null): void => {
       queue = queue.then(async () => report(await open(message, seq)));
     };
-    this.#subscribers.add(hear);
+    this.#subscribers.add(onMessage);
     let queue = (async (): Promise<void> => {
       for await (const note of this.#stored(open, query)) report(note);
     })();
-    return () => void this.#subscribers.delete(hear);
+    return () => void this.#subscribers.delete(onMessage);
   }
 
   /** Resolves once the group has a note, for whichever device. It opens none, and so does not load the sealing code. */
   untilAny(): Promise<void> {
     return new Promise((resolve) => {
-      const hear = (): void => {
-        this.#subscribers.delete(hear);
+      const onMessage = (): void => {
+        this.#subscribers.delete(onMessage);
         resolve();
       };
-      this.#subscribers.add(hear);
+      this.#subscribers.add(onMessage);
       void this.#stored(async (message) => message, {})
         .next()
-        .then(({ done }) => done === true || hear());
+        .then(({ done }) => done === true || onMessage());
     });
   }
 

@@ -54,7 +54,7 @@ export interface LogFile {
   readonly wal: WalState;
   /** Returns a check that fails once the files have been deleted or replaced. Call it when the WAL exists. */
   readonly watch: () => () => PeerError | null;
-  /** Reads the records with this key; the error describes corruption. */
+  /** Reads the legacy journal's records that carry this key. The error describes corruption. */
   readonly readLegacyJournal: (key: number) => Result<LegacyJournal, string>;
   readonly removeLegacyJournal: () => void;
   /** Maps an exception thrown during migration, checks or recovery to the error for the user. */

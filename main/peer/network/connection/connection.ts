@@ -137,17 +137,17 @@ export class Connection {
   #secret: Uint8Array | null = null;
   #knock: Uint8Array | null = null;
   #credentials: Credentials | null = null;
-  #own: Hello | null = null;
+  #ownHello: Hello | null = null;
   #hello: Hello | null = null;
   /** The raw payload of the other side's HELLO, which its PROOF signs. */
   #helloBytes: Uint8Array = new Uint8Array(0);
-  #provenOnce = false;
-  #welcomed = false;
-  #agreed = false;
+  #isAuthenticated = false;
+  #hasReceivedWelcome = false;
+  #hasSentWelcome = false;
   /** Presence frames in the current one-second window, and the window's start. */
   #presences = { count: 0, since: 0 };
   /** The last feature frame that was flushed; its memory is reused. */
-  #takenFrame: Uint8Array | null = null;
+  #reusableFrame: Uint8Array | null = null;
   readonly #probes = new PingTracker(() => this.#write(PING_FRAME));
 
   constructor({ channel, side, owner }: ConnectionOptions) {
@@ -179,7 +179,7 @@ export class Connection {
     if (side === 'dialler') this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
     this.#setTimer(HANDSHAKE_MS);
     void owner.keys(side).then((keys) => {
-      if (this.#over()) return;
+      if (this.#isEnded()) return;
       this.#keys = keys;
       this.#secret = owner.secret();
       const known = this.#secret === null ? keys : [this.#secret, ...keys];
@@ -199,7 +199,7 @@ export class Connection {
 
   /** Whether this process has been up for longer than the other one; decides between two with one identity. */
   get older(): boolean {
-    const [own, theirs] = [this.#own?.upMs ?? 0, this.#hello?.upMs ?? 0];
+    const [own, theirs] = [this.#ownHello?.upMs ?? 0, this.#hello?.upMs ?? 0];
     return own > theirs || (own === theirs && this.side === 'acceptor');
   }
 
@@ -215,12 +215,12 @@ export class Connection {
 
   /** This side has sent WELCOME. */
   get agreed(): boolean {
-    return this.#agreed;
+    return this.#hasSentWelcome;
   }
 
   /** The other side has sent WELCOME. */
   get welcomed(): boolean {
-    return this.#welcomed;
+    return this.#hasReceivedWelcome;
   }
 
   /** Whether a member relays this connection. */
@@ -252,9 +252,9 @@ export class Connection {
 
   /** Sends HELLO, PROOF and CREDENTIALS, once. */
   introduce(): void {
-    if (this.#own !== null || this.#knock === null || this.#over()) return;
-    this.#own = this.#owner.hello();
-    const frame = helloFrame(this.#own);
+    if (this.#ownHello !== null || this.#knock === null || this.#isEnded()) return;
+    this.#ownHello = this.#owner.hello();
+    const frame = helloFrame(this.#ownHello);
     const proven = {
       side: this.side,
       binding: this.#binding,
@@ -267,8 +267,8 @@ export class Connection {
 
   /** Sends WELCOME, once; the state does not change until both sides have. */
   welcome(): void {
-    if (this.#agreed || this.#state !== 'proven') return;
-    this.#agreed = true;
+    if (this.#hasSentWelcome || this.#state !== 'proven') return;
+    this.#hasSentWelcome = true;
     this.#write(WELCOME_FRAME);
   }
 
@@ -277,12 +277,12 @@ export class Connection {
     if (this.#state !== 'proven') return;
     this.#state = 'up';
     this.#reader.open();
-    if (this.#knows(FEATURE.padding)) this.#writer.pad();
+    if (this.#remoteHasFeature(FEATURE.padding)) this.#writer.pad();
     this.#setTimer(null);
   }
 
   /** Whether the other side has announced a feature. */
-  #knows(feature: number): boolean {
+  #remoteHasFeature(feature: number): boolean {
     return hasFeature(this.#hello?.features ?? 0, feature);
   }
 
@@ -301,13 +301,13 @@ export class Connection {
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
   async sendFrameAndWait(feature: number, content: Uint8Array): Promise<boolean> {
-    const frame = this.#knows(FEATURE.padding)
-      ? paddedFrame(feature, content, this.#takenFrame)
+    const frame = this.#remoteHasFeature(FEATURE.padding)
+      ? paddedFrame(feature, content, this.#reusableFrame)
       : featureFrame(feature, content);
-    this.#takenFrame = null;
+    this.#reusableFrame = null;
     this.send(frame);
     const isTaken = await this.taken();
-    if (isTaken) this.#takenFrame = frame;
+    if (isTaken) this.#reusableFrame = frame;
     return isTaken;
   }
 
@@ -324,7 +324,7 @@ export class Connection {
 
   /** Sends the refusal and closes. A client that sends garbage instead of a KNOCK gets no reply. */
   refuse(refusal: Refusal): void {
-    if (this.#over()) return;
+    if (this.#isEnded()) return;
     const hasKnocked = this.side === 'dialler' || this.#state !== 'knock';
     if (hasKnocked || refusal.code !== 'BAD_FRAME') this.#write(this.#refuseFrame(refusal));
     this.#finish({ refusal, by: 'us', why: refusal.message });
@@ -333,8 +333,10 @@ export class Connection {
   /** An older app that has not received this side's HELLO would reject a long REFUSE as oversized. */
   #refuseFrame(refusal: Refusal): Uint8Array {
     const frame = refuseFrame(refusal);
-    const takesAll = this.#own !== null || this.#knows(FEATURE.longRefusals);
-    if (takesAll || frame.length <= HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX) return frame;
+    const acceptsLongRefusal =
+      this.#ownHello !== null || this.#remoteHasFeature(FEATURE.longRefusals);
+    if (acceptsLongRefusal || frame.length <= HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX)
+      return frame;
     const { code, message } = refusal;
     return refuseFrame({ code, message });
   }
@@ -356,7 +358,7 @@ export class Connection {
     return new Promise((resolve) => this.#stream.once('close', () => resolve()));
   }
 
-  #over(): boolean {
+  #isEnded(): boolean {
     return this.#state === 'closing' || this.#state === 'closed';
   }
 
@@ -381,8 +383,8 @@ export class Connection {
       this.#receiveProof(payload);
     } else if (this.#state === 'credentials' && kind === FRAME.credentials) {
       this.#receiveCredentials(payload);
-    } else if (this.#state === 'proven' && kind === FRAME.welcome && !this.#welcomed) {
-      this.#welcomed = true;
+    } else if (this.#state === 'proven' && kind === FRAME.welcome && !this.#hasReceivedWelcome) {
+      this.#hasReceivedWelcome = true;
       this.#owner.welcomed(this);
     } else {
       this.refuse(badFrame(`frame ${kind} in state ${this.#state}`));
@@ -435,24 +437,24 @@ export class Connection {
       this.refuse(JOINING_REFUSAL);
       return;
     }
-    const key = this.#shownIn(payload, this.#keys);
+    const key = this.#keyProvenBy(payload, this.#keys);
     if (key === null) {
       this.refuse({ code: 'NOT_INVITED', message: 'the two peers know no group in common' });
       return;
     }
     this.#knock = key;
     this.#state = 'hello';
-    const shared = this.#secret === null ? null : this.#shownIn(payload, [this.#secret]);
+    const shared = this.#secret === null ? null : this.#keyProvenBy(payload, [this.#secret]);
     if (this.side === 'acceptor') {
       const known = shared === null ? [key] : [shared, key];
       this.#write(knockFrame(known, this.side, this.#binding));
     }
-    // A peer with a history identifies itself first only if the other side has proven the same history. One side always
-    // begins: the dialler if both have a history, otherwise the side that has none.
+    // A peer that has the group's history identifies itself first only if the other side's KNOCK has proven the same history. One
+    // side always begins: the dialler if both have a history, otherwise the side that has none.
     if (this.#secret === null || (shared !== null && this.side === 'dialler')) this.introduce();
   }
 
-  #shownIn(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {
+  #keyProvenBy(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {
     return verifyKnock(knock, keys, this.#otherSide, this.#binding);
   }
 
@@ -476,7 +478,7 @@ export class Connection {
       this.refuse({ code: 'NOT_INVITED', message: 'the signature does not fit the identity key' });
       return;
     }
-    this.#provenOnce = true;
+    this.#isAuthenticated = true;
     this.#reader.setLimit(CREDENTIALS_BYTES_MAX);
     this.#state = 'credentials';
   }
@@ -499,7 +501,7 @@ export class Connection {
 
   /** Ends this connection, once. The owner is notified on the next tick, to avoid re-entrancy. */
   #finish(how: { refusal?: Refusal; by?: 'them' | 'us'; why: string }): void {
-    if (this.#over()) return;
+    if (this.#isEnded()) return;
     const stage = this.#state;
     this.#state = 'closing';
     this.#setTimer(null);
@@ -509,7 +511,7 @@ export class Connection {
       stage,
       refusal: how.refusal ?? null,
       by: how.by ?? 'us',
-      proven: this.#provenOnce,
+      proven: this.#isAuthenticated,
       why: how.why,
     };
     runtime.nextTick(() => {

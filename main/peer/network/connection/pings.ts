@@ -10,8 +10,8 @@ interface Probe {
 export class PingTracker {
   readonly #sendPing: () => void;
   /** PINGs sent, and PONGs received. */
-  #asked = 0;
-  #answered = 0;
+  #pingsSent = 0;
+  #pongsReceived = 0;
   #probes: readonly Probe[] = [];
 
   constructor(sendPing: () => void) {
@@ -20,7 +20,7 @@ export class PingTracker {
 
   /** Sends a keep-alive PING, whose PONG is not awaited. */
   ask(): void {
-    this.#asked++;
+    this.#pingsSent++;
     this.#sendPing();
   }
 
@@ -31,7 +31,7 @@ export class PingTracker {
    */
   probe(limitMs: number, lastReadAt: () => number): Promise<number | null> {
     this.ask();
-    const [askedAt, question] = [performance.now(), this.#asked];
+    const [askedAt, question] = [performance.now(), this.#pingsSent];
     return new Promise((resolve) => {
       let timer: Timer;
       const settle = (isAnswered: boolean): void => {
@@ -51,8 +51,9 @@ export class PingTracker {
 
   /** Call for each PONG. */
   answer(): void {
-    if (this.#answered < this.#asked) this.#answered++;
-    for (const { question, settle } of this.#probes) if (question <= this.#answered) settle(true);
+    if (this.#pongsReceived < this.#pingsSent) this.#pongsReceived++;
+    for (const { question, settle } of this.#probes)
+      if (question <= this.#pongsReceived) settle(true);
   }
 
   /** Fails all pending probes. */

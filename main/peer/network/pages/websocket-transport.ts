@@ -28,7 +28,7 @@ export class WebSocketTransport implements Transport {
     this.#openSocket = openSocket;
   }
 
-  /** Nothing can dial a browser, so it advertises no address. The port only fills the peer's records. */
+  /** A browser can't be dialled, so it advertises no address. The returned port is a placeholder for the peer's metadata. */
   readonly listen: Transport['listen'] = ({ host, port }) => {
     this.#watchForSuspension();
     return Promise.resolve(ok({ host, port: port === 0 ? 1 : port, address: '' }));

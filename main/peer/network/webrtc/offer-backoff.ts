@@ -2,7 +2,7 @@
 
 const FIRST_MS = 10_000;
 const LONGEST_MS = 5 * 60_000;
-/** After this many failures in a row, each further offer needs new demand. */
+/** After this many failures in a row, a further offer is sent only once the counter `demand` or `returns` has changed. */
 const UNPROMPTED_MAX = 3;
 /** A connection that ends sooner counts as a failure. */
 const STABLE_MS = 30_000;

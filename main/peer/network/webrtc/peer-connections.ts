@@ -1,10 +1,11 @@
 /**
- * WebRTC peer connections, each with one data channel. They never run beside the peer: a browser has them only in the page,
- * and a computer keeps their native code in a process of its own. This is the peer's end of the messages to that host.
+ * WebRTC peer connections, each with one data channel. They run in a separate WebRTC host, never on the peer's thread: in a
+ * browser that is the page's main thread, and on a computer a process of its own for the native code. This file is the peer's end
+ * of the commands and events that it exchanges with that host.
  */
 import type { MessagePipe, PipeListener } from '../noise/message-pipe.ts';
 
-/** A host describes a connection with the candidates that it has by then, milliseconds. */
+/** How long the host gathers ICE candidates before it reports the session description with those that it has, milliseconds. */
 export const GATHERING_MS = 2_000;
 /** A host closes a connection with more unsent bytes. Noise's window paces a sender long before. */
 export const UNSENT_BYTES_MAX = 1024 * 1024;
@@ -142,7 +143,7 @@ export class PeerConnections {
     const connection = new PeerConnection(id, (command) => {
       if (!this.#open.has(id)) return;
       this.#post(command);
-      // A host that hangs must not keep anybody waiting.
+      // Reports the close without waiting for the host, which may hang.
       if (command.kind === 'close') queueMicrotask(() => this.receive({ kind: 'closed', id }));
     });
     this.#open.set(id, connection);

@@ -28,7 +28,10 @@ export interface Signalling {
   readonly answerWith: (answerer: Answerer | null) => void;
 }
 
-/** The transport and the mailbox start and stop independently. The transport holds this, and the mailbox plugs into it. */
+/**
+ * Forwards to the mailbox's `Signalling` while one is plugged in. The transport holds this slot, because the transport and the
+ * mailbox start and stop independently.
+ */
 export class SignallingSlot implements Signalling {
   #current: Signalling | null = null;
   #answerer: Answerer | null = null;

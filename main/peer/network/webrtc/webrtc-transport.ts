@@ -53,7 +53,7 @@ export class WebRtcTransport implements Transport {
     this.#signalling = signalling;
   }
 
-  /** Signalling needs no address, so it advertises none. The port only fills the peer's records. */
+  /** Signalling needs no address, so this transport advertises none. The returned port is a placeholder for the peer's metadata. */
   readonly listen: Transport['listen'] = ({ host, port }, owner) => {
     this.#signalling.answerWith((offer) => this.#answer(offer, owner));
     return Promise.resolve(ok({ host, port: port === 0 ? 1 : port, address: '' }));

@@ -59,7 +59,7 @@ export interface DeviceDescendants {
   readonly invites: readonly InviteView[];
 }
 
-/** The refusal that names the members whose apps don't know linked devices; null if all do. */
+/** The error that names the members whose apps don't support linked devices; null if all apps do. */
 export function errorForOlderApps(members: readonly MemberEntry[]): PeerError | null {
   const names = displayNamesOf(members);
   const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
@@ -77,8 +77,8 @@ export class DeviceCommands {
   }
 
   /**
-   * Makes an invite for another device of the user. Resolves once its record is durable, or with the refusal. The link of
-   * a recovery invite can't be had again.
+   * Makes an invite for another device of the user. Resolves once its record is durable, or with an error. The link of a recovery
+   * invite is returned only this once, since its private key can't be derived again.
    */
   async makeInvite(
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
@@ -139,23 +139,26 @@ export class DeviceCommands {
     return outbox.send(RETIREMENT, encodeKey(device), correlationId);
   }
 
-  /** The further access that a device's thief may have. The user decides which of it to retire and to revoke. */
+  /**
+   * The devices and recovery invites through which the thief of a device could keep access after its retirement. The user decides
+   * which of them to retire and to revoke.
+   */
   descendantsOfDevice(device: PeerKey): DeviceDescendants {
     const { group, membership, status } = this.#deps;
-    const line = new Set([device]);
-    const cameWith = new Set<string>();
+    const lineage = new Set([device]);
+    const usedInvites = new Set<string>();
     // In the order of admission, so a maker comes before the devices that it has linked.
     for (const [key, { admission }] of group.roster?.admittedDevices ?? []) {
       if (admission?.invite.device === undefined || key === group.self) continue;
-      if (line.has(admission.invite.maker)) line.add(key);
-      if (line.has(key)) cameWith.add(admission.invite.key);
+      if (lineage.has(admission.invite.maker)) lineage.add(key);
+      if (lineage.has(key)) usedInvites.add(admission.invite.key);
     }
     const devices = status
       .current()
-      .members.filter((one) => one.key !== device && line.has(one.key) && isCurrentMember(one));
+      .members.filter((one) => one.key !== device && lineage.has(one.key) && isCurrentMember(one));
     const invites = this.#deviceInvites()
       .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
-      .filter(({ key, maker }) => line.has(maker) || cameWith.has(key));
+      .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));
     return { devices, invites: invites.map((invite) => membership.describe(invite)) };
   }
 

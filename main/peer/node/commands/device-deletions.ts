@@ -1,6 +1,7 @@
 /**
- * Applies deletions by another device of a message's author. The store erases for an author's own deletion by itself, but
- * not for these: the roster must agree first.
+ * Applies `DEVICE_DELETION` records, by which a user deletes a message that another of their devices has written. The store
+ * erases a message by itself if the deletion has the same author key. These deletions need the roster's confirmation that both
+ * devices belong to one person.
  */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
@@ -25,7 +26,7 @@ export interface DeviceDeletionsDeps {
 interface Authorised {
   readonly deletion: Message;
   readonly target: MessageId;
-  /** The devices on its path, one of which is the target's author. */
+  /** The devices on the path of admissions that the deletion carries as proof. One of them is the target's author. */
   readonly devices: readonly PeerKey[];
 }
 
@@ -37,7 +38,10 @@ export class DeviceDeletions {
     this.#deps = deps;
   }
 
-  /** Takes every message that has become pending or final. The replica has just written it, with its text. */
+  /**
+   * Call for every message that has become pending or final. The replica has just stored it with its text, so a deletion that
+   * arrived before it is applied again.
+   */
   apply(message: Message): void {
     const authorised = this.retain(message);
     if (authorised !== null) this.#erase(authorised);
@@ -45,7 +49,10 @@ export class DeviceDeletions {
     for (const earlier of this.#byTarget.get(message.id) ?? []) this.#erase(earlier);
   }
 
-  /** Takes a record of the replay. Returns null unless it is a deletion that the roster allows. */
+  /**
+   * Remembers a deletion without erasing anything, as the replay at startup needs. Returns null unless the message is a device
+   * deletion that the roster allows.
+   */
   retain(message: Message): Authorised | null {
     const { devicesErasedBy, personOf } = this.#deps.group;
     const devices = devicesErasedBy(message);

@@ -1,4 +1,7 @@
-/** One peer's part in direct chats: makes its own group one, and signs for its user in others. */
+/**
+ * The commands for direct chats: turns this peer's group into a direct chat, and signs the aliases that tie this device to its
+ * user in a direct chat that is another group.
+ */
 import { must } from '../../../../shared/assert.ts';
 import type { PeerError, PersonKey } from '../../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../../shared/record/direct.ts';
@@ -60,7 +63,7 @@ export class DirectCommands {
   link(): string | null {
     const invites = this.#deps.membership.invites();
     const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
-    // A chat goes by its first id, also after a fork.
+    // A direct chat is identified by its original group id, also after a fork.
     const group = this.#deps.group.current?.origin;
     return read.ok && group !== undefined ? formatInvite({ ...read.value, group }) : null;
   }

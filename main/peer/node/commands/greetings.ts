@@ -96,7 +96,10 @@ export class Greetings {
     return (this.#deps.early?.read() ?? []).filter((one) => one.kind === 'greeting');
   }
 
-  /** The greetings, and after them the queued texts up to the first that does not fit. */
+  /**
+   * The existing greetings, then the queued texts as new greetings, up to the first that does not fit into a join request. Once
+   * the greetings are submitted to the replica, no queued text is added.
+   */
   #fitting(): readonly Greeting[] {
     if (this.#stored !== null) return this.#greetings();
     const fitting: Greeting[] = [];

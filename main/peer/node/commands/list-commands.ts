@@ -69,15 +69,15 @@ export const IS_CLOSED = { reason: 'list-closed', message: 'that list is closed'
 /** Record types that add an option to a list or close it. */
 const SHAPING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
 /**
- * Record types that remove a list. They are tracked only while pending; afterwards the log and the roster have the
- * answer.
+ * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
+ * or the roster reports it as hidden.
  */
 const REMOVING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
 export class ListCommands implements ListHandlers {
   readonly #deps: ListCommandsDeps;
   /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
-  readonly #added = new Map<MessageId, number>();
+  readonly #lastOptionNumbers = new Map<MessageId, number>();
   /**
    * The {@link SHAPING} and {@link REMOVING} records of each list, so that validating a pick reads no earlier picks.
    * Committed ones are entries.
@@ -86,7 +86,7 @@ export class ListCommands implements ListHandlers {
   /**
    * Lists whose added options have been loaded from the log. The replay at startup covers closings, but not options.
    */
-  readonly #withOptions = new Set<MessageId>();
+  readonly #listsWithLoadedOptions = new Set<MessageId>();
 
   constructor(deps: ListCommandsDeps) {
     this.#deps = deps;
@@ -114,7 +114,7 @@ export class ListCommands implements ListHandlers {
     return this.#deps.outbox.send(PICK, encodePick(pick), correlationId);
   }
 
-  /** Like {@link pick}, but refuses a pick that would have no effect by this peer's state. For typed commands. */
+  /** Like {@link pick}, but refuses a pick that would have no effect according to this peer's state. For commands that a user types. */
   async checkedPick(pick: OptionPick, correlationId?: unknown): Promise<SendOutcome> {
     const list = (await this.outlineOf(pick.message))?.list;
     if (list === undefined) return badCommand(NO_LIST);
@@ -139,9 +139,9 @@ export class ListCommands implements ListHandlers {
       return badCommand('only its author adds options to a list');
     if (result.list.isClosed) return badCommand(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
-    const option = Math.max(...numbers, this.#added.get(message) ?? 0) + 1;
+    const option = Math.max(...numbers, this.#lastOptionNumbers.get(message) ?? 0) + 1;
     if (option > OPTIONS_MAX) return badCommand(`a list has at most ${OPTIONS_MAX} options`);
-    this.#added.set(message, option);
+    this.#lastOptionNumbers.set(message, option);
     return this.#deps.outbox.send(OPTION, encodeOption({ ...added, option }), correlationId);
   }
 
@@ -161,7 +161,7 @@ export class ListCommands implements ListHandlers {
     if (list === null) return null;
     const { commit } = this.#deps.status.current();
     const changes = isFinal(list) ? this.#changesIn(await this.#stepsUpTo(list, commit), list) : [];
-    return this.#after(list, changes, commit);
+    return this.#resultAfter(list, changes, commit);
   }
 
   /**
@@ -171,16 +171,16 @@ export class ListCommands implements ListHandlers {
     const { history, status } = this.#deps;
     const list = await this.#find(message);
     if (list === null) return null;
-    if (isFinal(list) && !this.#withOptions.has(message)) {
+    if (isFinal(list) && !this.#listsWithLoadedOptions.has(message)) {
       const additions = await this.#additionsTo(list, status.current().commit);
       for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, entry);
-      this.#withOptions.add(message);
+      this.#listsWithLoadedOptions.add(message);
     }
     const steps = [...(this.#steps.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(steps.filter(isFinal), list) : [];
     const open = steps.flatMap((one) => (isFinal(one) ? [] : history.describe(one, null)));
     const pending = foldPending(open).changes.get(message) ?? [];
-    return this.#after(list, [...final, ...pending], status.current().commit);
+    return this.#resultAfter(list, [...final, ...pending], status.current().commit);
   }
 
   /** The list's record; its entry if it is committed. */
@@ -192,7 +192,7 @@ export class ListCommands implements ListHandlers {
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
-  #after(
+  #resultAfter(
     list: Message,
     changes: readonly (MessageChange | MemberGoneStep)[],
     seq: Seq,

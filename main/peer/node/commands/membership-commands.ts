@@ -177,12 +177,12 @@ export class MembershipCommands implements MembershipHandlers {
    */
   #revokeInvitesOf(who: PeerKey, all: boolean): void {
     const roster = this.#deps.group.roster;
-    const cameWith = roster?.admittedDevices.get(who)?.admission?.invite.key;
+    const usedInvite = roster?.admittedDevices.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
-      const mayHave =
-        invite.key === cameWith ||
+      const mayHaveLink =
+        invite.key === usedInvite ||
         (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
-      if (!mayHave || !isUsableWithinGrace(invite, wallNow())) continue;
+      if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
     }
   }

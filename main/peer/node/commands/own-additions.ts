@@ -59,7 +59,7 @@ export class OwnAdditions {
     this.#deps = deps;
   }
 
-  /** True also while the message's record is not erased yet. */
+  /** Whether the user has deleted the message, even if its record is not erased yet. */
   hasDeleted(message: MessageId): boolean {
     return this.#deleted.has(message);
   }
@@ -69,11 +69,11 @@ export class OwnAdditions {
     const others = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
     return others.length === 0
       ? this.#delete(message, ownDeletionOf(message), correlationId)
-      : this.#deleteAcross(others, message, correlationId);
+      : this.#deleteAcrossDevices(others, message, correlationId);
   }
 
   /** The user's other devices may have written the message or its additions, and may never be online again. */
-  async #deleteAcross(
+  async #deleteAcrossDevices(
     others: readonly PeerKey[],
     message: MessageId,
     correlationId: unknown,
@@ -108,7 +108,7 @@ export class OwnAdditions {
     return deleted;
   }
 
-  /** The deletion of a record by another device of the user. */
+  /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
   #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, PeerError> {
     const { group, status } = this.#deps;
     const older = errorForOlderApps(status.current().members);
@@ -137,7 +137,7 @@ export class OwnAdditions {
     outbox.flush();
     this.#deleted.add(message);
     const deleted = outbox.send(type, content, correlationId);
-    for (const addition of this.#take(message))
+    for (const addition of this.#takeUndeletedAdditions(message))
       void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;
   }
@@ -163,8 +163,8 @@ export class OwnAdditions {
   }
 
   /**
-   * Takes any member's message. A restored data folder learns this way of edits that its user made after the backup, perhaps
-   * only after it has deleted their message. Such edits are deleted now.
+   * Call for every arriving message, by any member. A peer restored from a backup receives this way the edits that it wrote after
+   * the backup, perhaps only after the user has deleted their message. Such edits are deleted now.
    */
   apply(message: Message): void {
     const { author, body } = message;
@@ -175,15 +175,19 @@ export class OwnAdditions {
     if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
   }
 
-  /** Asks the log, which erases a message only for a deletion that its author has signed. */
+  /**
+   * Deletes the remaining additions of a message if the log has erased it. The log is the authority, because it erases a message
+   * only for a deletion that the author has signed.
+   */
   async #deleteLeftovers(message: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
-    for (const id of this.#take(message)) void outbox.sendSilently(DELETION, encodeDeletion(id));
+    for (const id of this.#takeUndeletedAdditions(message))
+      void outbox.sendSilently(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */
-  #take(message: MessageId): readonly MessageId[] {
+  #takeUndeletedAdditions(message: MessageId): readonly MessageId[] {
     const ids = [...(this.#additions.get(message)?.keys() ?? [])];
     const left = ids.filter((id) => !this.#deleted.has(id));
     for (const id of left) this.#deleted.add(id);

@@ -1,7 +1,8 @@
 /**
- * Writes the reduced pictures of the user's messages. They stay in every member's log, so they are written only where
- * letters may be a reader's only source. An author's records travel in order and relays limit their rate, so they are also
- * paced: what the user writes meanwhile goes ahead of those that wait. Waiting ones are dropped when the peer closes.
+ * Writes the reduced pictures of the user's messages. They stay in every member's log, so they are written only if some reader
+ * may depend on the mailbox alone. They are also rate-limited, because an author's records travel in order and Nostr relays limit
+ * their rate: the texts that the user writes meanwhile overtake the delayed pictures. Delayed pictures are dropped when the peer
+ * closes.
  */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isCurrentMember, type MessageId, type PeerStatus } from '../../../../shared/model.ts';
@@ -40,7 +41,10 @@ export class ReducedPictures {
     this.#deps = deps;
   }
 
-  /** Resolves once the picture is durable, waits for its turn, or is dropped. */
+  /**
+   * Resolves once the picture is durable, delayed by the rate limit, or dropped. If the group has file servers it resolves at
+   * once, and the picture is written later unless they deliver the whole file.
+   */
   async offer(reduced: ReducedPicture): Promise<void> {
     const { isMailedWhole, status } = this.#deps;
     if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);

@@ -59,7 +59,7 @@ export class TopicCommands implements TopicHandlers {
 
   /** The id of the topic with this name. If the group has none, this opens it. */
   #idFor(name: string): Result<TopicId, PeerError> {
-    const wrong = wrongTopicName(name);
+    const wrong = topicNameError(name);
     if (wrong !== null) return badCommand(wrong);
     const { topics } = this.#deps.members;
     const known = findTopicByName(topics, name);
@@ -96,7 +96,7 @@ export class TopicCommands implements TopicHandlers {
   /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
   enqueueFiling(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
-    const topic = this.#target(wanted);
+    const topic = this.#resolveOpenTopic(wanted);
     if (topic.ok) void this.#deps.outbox.send(FILING, encodeFiling({ topic: topic.value }));
     return topic;
   }
@@ -108,7 +108,7 @@ export class TopicCommands implements TopicHandlers {
   ): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.members.topics, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
-    const wrong = this.#wrongChange(topic) ?? wrongTopicName(name) ?? taken;
+    const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
     if (wrong !== null) return badCommandAsync(wrong);
     return this.#send({ topic, verb: 'rename', name }, correlationId);
   }
@@ -118,7 +118,7 @@ export class TopicCommands implements TopicHandlers {
     { isClosed, topic }: { readonly topic: TopicId; readonly isClosed: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    const wrong = this.#wrongChange(topic);
+    const wrong = this.#changeError(topic);
     if (wrong !== null) return badCommandAsync(wrong);
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, correlationId);
   }
@@ -134,7 +134,7 @@ export class TopicCommands implements TopicHandlers {
     const isOwn = group.isSelf(message.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('only its author and admins can move a message');
-    const topic = move.topic === null ? ok(null) : this.#target(move.topic);
+    const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
     return outbox.send(
       isOwn ? MOVE : ADMIN_MOVE,
@@ -144,7 +144,7 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Resolves a reference to the id of an open topic. */
-  #target(wanted: TopicRef): Result<TopicId, PeerError> {
+  #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);
@@ -152,7 +152,7 @@ export class TopicCommands implements TopicHandlers {
     return known.isClosed ? badCommand(CLOSED) : topic;
   }
 
-  #wrongChange(topic: TopicId): string | null {
+  #changeError(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
     const may = this.#deps.group.isSelf(known.by) || this.#deps.group.isAdmin;
@@ -168,6 +168,6 @@ export class TopicCommands implements TopicHandlers {
   }
 }
 
-function wrongTopicName(name: string): Rejection | null {
+function topicNameError(name: string): Rejection | null {
   return nameError(name) ?? (normaliseTopicName(name) === '' ? EMPTY_NAME : null);
 }

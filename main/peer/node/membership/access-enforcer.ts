@@ -26,7 +26,10 @@ export interface AccessEnforcerDeps {
   readonly status: Pick<StatusReporter, 'invalidate'>;
 }
 
-/** A dishonest admitter has recorded this key with an invite of its own, or the link named the wrong person. */
+/**
+ * The error for a linked device that the log assigns to another person than its device link named. Either a dishonest admitter
+ * has recorded this key with an invite of its own, or the link named the wrong person.
+ */
 const NOT_LINKED: PeerError = {
   code: 'NOT_INVITED',
   message:
@@ -43,7 +46,10 @@ export class AccessEnforcer {
     this.#deps = deps;
   }
 
-  /** Applies a pending record to the member state. Returns whether that may have changed; if so, call {@link enforce} once this turn. */
+  /**
+   * Applies a pending record to the member state. Returns whether that state may have changed; if so, {@link enforce} must run
+   * once before the current `Ready` is finished.
+   */
   applyPending(message: Message): boolean {
     if (!this.#deps.members.applyPending(message)) return false;
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');
@@ -113,8 +119,8 @@ export class AccessEnforcer {
   }
 
   /**
-   * The next start must know of this peer's removal, since no member may be online to repeat it. A retirement that is not
-   * final may still lose against another one, so the next start asks again.
+   * Stores the record that removes this peer, since at the next start no member may be online to send it again. A retirement that
+   * is not final is not stored: a competing retirement may still void it, so the next start learns the outcome from the members.
    */
   #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;

@@ -47,8 +47,8 @@ export const JOIN_CODE_MS = 10 * 60_000;
 const DECISION_MS = 2_000;
 
 /**
- * After this long with a quorum, members have submitted their pending admissions, milliseconds. A peer that is still
- * unknown was never admitted.
+ * After this long with a quorum, milliseconds, all members have submitted their pending admissions. A connected peer that is
+ * still missing from the roster then was never admitted.
  */
 const SETTLED_MS = 5_000;
 
@@ -136,7 +136,7 @@ export class AdmissionControl {
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
   /** Called when a peer's admission record is committed. */
-  readonly #decided = new Map<PeerKey, () => void>();
+  readonly #commitWaiters = new Map<PeerKey, () => void>();
   /** Peers accepted without a quorum on an admission that this peer has not seen. */
   readonly #unconfirmed = new Set<PeerKey>();
   /** Since when this peer has had a quorum and been caught up; otherwise null. */
@@ -163,11 +163,14 @@ export class AdmissionControl {
     return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
   }
 
-  /** The GONE_ON refusal for a peer of another fork of this history. Null if the other side has to send it. */
+  /**
+   * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `theirs` and the same history. Null if the
+   * other side has to make the offer.
+   */
   forkRefusalFor(theirs: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
     const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, theirs)) === true;
-    // If both sides have forked, the one with the lower id makes the offer.
+    // If both sides have forked, the one with the lower group id makes the offer.
     const isFirst = roots.fork !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
     const message = 'the group has gone on without this peer, which may come along';
@@ -224,7 +227,7 @@ export class AdmissionControl {
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
   onCommitted({ body }: Message): void {
     const payload = isAdmission(body) ? payloadOf(body) : null;
-    if (payload?.kind === 'admission') this.#decided.get(payload.who)?.();
+    if (payload?.kind === 'admission') this.#commitWaiters.get(payload.who)?.();
   }
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
@@ -280,7 +283,10 @@ export class AdmissionControl {
     return chain.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, chain);
   }
 
-  /** The suffix of an invite chain that starts at the last known member. */
+  /**
+   * The part of an invite chain that has to be verified: it starts with the last admission on an invite whose maker the roster
+   * knows as entitled to admit. Empty if there is none.
+   */
   #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {
     const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isBacked(invite));
     return from < 0 ? [] : inviteChain.slice(from);
@@ -349,8 +355,9 @@ export class AdmissionControl {
   }
 
   /**
-   * Decides a join request from the mailbox, whose signatures the caller has verified. Returns the time for the admission
-   * record. Released apps void an admission that is dated after the invite's end, so within the grace it is dated at the end.
+   * Decides a join request from the mailbox, whose signatures the caller has verified. Returns the timestamp for the admission
+   * record. Released apps void an admission that is dated after the invite's expiry, so a request within the grace period is
+   * backdated to the expiry.
    */
   authoriseByMail(admission: Admission): { readonly sentAt: number } | 'refused' | 'later' {
     const [{ until }, now] = [admission.invite, wallNow()];
@@ -373,15 +380,15 @@ export class AdmissionControl {
   }
 
   /**
-   * If the record is a void admission of a present peer, returns that peer and its refusal. The search through pending
-   * records comes last, since it is the most expensive.
+   * If the committed record is a void admission of a peer for which `isPresent` holds, returns that peer and its refusal.
+   * `isMember` is checked last, since it searches the pending records and is the most expensive check.
    */
   failureOf(
     { body, sentAt }: Message,
-    isHere: (who: PeerKey) => boolean,
+    isPresent: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
     const payload = isAdmission(body) ? payloadOf(body) : null;
-    if (payload?.kind !== 'admission' || !isHere(payload.who)) return null;
+    if (payload?.kind !== 'admission' || !isPresent(payload.who)) return null;
     if (this.#roster.isFinalMember(payload.who) || this.#roster.isMember(payload.who)) return null;
     const problem = this.#roster.finalProblemWith(payload, sentAt);
     return { who: payload.who, refusal: this.#refusalFor(problem, payload) };
@@ -410,13 +417,13 @@ export class AdmissionControl {
       if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
-    await this.#decision(who);
+    await this.#waitForCommit(who);
     if (this.#roster.isFinalMember(who)) return null;
     const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
 
-  /** A learner's record must follow its admission at once: see `LearnerDirectory`. */
+  /** A LEARNER record that the admitter writes counts only if it directly follows the admission: see `LearnerDirectory`. */
   #writeAdmission(
     { features = 0, peer }: AuthenticatedPeer,
     admission: Admission,
@@ -446,9 +453,12 @@ export class AdmissionControl {
   }
 
   /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */
-  async #decision(who: PeerKey): Promise<void> {
+  async #waitForCommit(who: PeerKey): Promise<void> {
     if (this.#roster.isFinalMember(who)) return;
-    await withTimeout(new Promise<void>((resolve) => this.#decided.set(who, resolve)), DECISION_MS);
-    this.#decided.delete(who);
+    await withTimeout(
+      new Promise<void>((resolve) => this.#commitWaiters.set(who, resolve)),
+      DECISION_MS,
+    );
+    this.#commitWaiters.delete(who);
   }
 }

@@ -1,4 +1,4 @@
-/** Tracks members' claims that the group has forked without this peer, and reports one when fork-policy.ts accepts it. */
+/** Tracks members' claims that the group has forked without this peer, and reports a claim once shared/fork-policy.ts accepts it. */
 import { type ForkOffer, reactionToFork } from '../../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';

@@ -39,10 +39,10 @@ export type ForkRequest =
 /** Null if the user wants to follow a fork, and no member has offered one. */
 export function forkDecisionOf(
   how: ForkRequest['kind'],
-  shown: Uint8Array | null,
+  encodedRoots: Uint8Array | null,
 ): ForkRequest | null {
   if (how === 'create') return { kind: how };
-  return shown === null ? null : { kind: how, roots: shown };
+  return encodedRoots === null ? null : { kind: how, roots: encodedRoots };
 }
 
 /** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
@@ -52,11 +52,11 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   if (group === null || durable === null || metadata === null || roots === null) {
     return err('this peer belongs to no group');
   }
-  const present = groupOf(roots);
+  const currentGroup = groupOf(roots);
   const next =
     how.kind === 'create'
-      ? forkAt(present, durable, metadata.privateKey)
-      : followedFork(present, how.roots);
+      ? forkAt(currentGroup, durable, metadata.privateKey)
+      : followedFork(currentGroup, how.roots);
   if (!next.ok) return next;
   const { fork } = next.value.roots;
   if (fork === null) return err('that group has not gone on');
@@ -66,7 +66,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     return err('the history here is another one');
   }
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
-  // A peer that joined by mail has met nobody who could refuse its id.
+  // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
   const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
   if (how.kind === 'create' && isIdTaken) {
     return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
@@ -103,32 +103,33 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
 }
 
 function forkAt(
-  present: Group,
+  currentGroup: Group,
   { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
 ): Result<Group, string> {
   const maker = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
-  const { roots } = present;
-  const former = [...(roots.fork?.former ?? []), formerIdOf(present)];
+  const { roots } = currentGroup;
+  const former = [...(roots.fork?.former ?? []), formerIdOf(currentGroup)];
   const fork = { from: mark + 1, hash, former, by: maker.publicKey };
   const signature = maker.sign(forkSignedBytes(fork));
   return ok(groupOf({ ...roots, fork: { ...fork, signature } }));
 }
 
-function followedFork(present: Group, shown: Uint8Array): Result<Group, string> {
-  const next = forkIn(present, shown);
+function followedFork(currentGroup: Group, encodedRoots: Uint8Array): Result<Group, string> {
+  const next = forkIn(currentGroup, encodedRoots);
   return next === null ? err('that is no group with the same history') : ok(next);
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
-export function forkIn(present: Group, shown: Uint8Array): Group | null {
-  const r = new ByteReader(shown);
+export function forkIn(currentGroup: Group, encodedRoots: Uint8Array): Group | null {
+  const r = new ByteReader(encodedRoots);
   const roots = readRoots(r);
   if (r.error !== null || roots.fork === null) return null;
   const { fork } = roots;
   const next = groupOf(roots);
-  const isSame = bytesEqual(next.origin, present.origin) && !bytesEqual(next.id, present.id);
+  const isSame =
+    bytesEqual(next.origin, currentGroup.origin) && !bytesEqual(next.id, currentGroup.id);
   return isSame && verifySignature(fork.by, forkSignedBytes(fork), fork.signature) ? next : null;
 }
 

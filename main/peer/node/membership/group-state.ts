@@ -104,7 +104,10 @@ export class GroupState {
     return this.#roster;
   }
 
-  /** Only `Members` applies records, and `AccessEnforcer` the evidence of this peer's own removal. */
+  /**
+   * Only two components may change the roster: `Members` applies records, and `AccessEnforcer` applies the evidence of this
+   * peer's own removal.
+   */
   get mutableRoster(): Roster | undefined {
     return this.#roster;
   }
@@ -137,7 +140,7 @@ export class GroupState {
   readonly wasNeverVoter = (key: PeerKey): boolean =>
     (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
 
-  /** Whether `key` was never a voter and is no learner. Such peers share their limits. */
+  /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
   readonly isStranger = (key: PeerKey): boolean =>
     this.wasNeverVoter(key) && !this.learners.isFinal(key);
 
@@ -152,12 +155,18 @@ export class GroupState {
       ? LACKS_DEVICES
       : refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
 
-  /** The refusal for a learner while those are forbidden. One that still has to hand over its vote is let through. */
+  /**
+   * The refusal for a learner while an admin has forbidden browsers. A learner that is still a voter is accepted, because it has
+   * to hand over its vote.
+   */
   refusalForLearner(key: PeerKey): Refusal | null {
     return this.learners.areForbidden && !this.hasVote(key) ? NO_BROWSERS : null;
   }
 
-  /** This peer's user. A linked device takes it from its link, since its admission is at the end of the log. */
+  /**
+   * This peer's user. A linked device takes the person from its device link, because its own admission is at the end of the log
+   * and arrives last.
+   */
   get person(): PersonKey {
     const linked = this.#joinedWith?.kind === 'invited' ? this.#joinedWith.person : undefined;
     return linked ?? this.roster?.personOf(this.self) ?? this.self;
@@ -178,8 +187,9 @@ export class GroupState {
   }
 
   /**
-   * The devices whose message a `DEVICE_DELETION` erases; empty for another record, and unless the roster agrees. The proof
-   * alone stays valid after a retirement, and anybody who has seen a used device link can make one.
+   * The devices whose message a `DEVICE_DELETION` may erase. Empty for other records, and unless the roster confirms that the
+   * author is a member and that all these devices belong to one person. The record's own proof is not enough: it stays valid
+   * after a retirement, and anyone who has seen a used device link can make one.
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
     const proof = deviceDeletionIn(deletion.body);

@@ -6,15 +6,18 @@ import { keyBoundTo } from '../../../../shared/protocol/membership/known-peers.t
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
 import type { Refusal } from '../../network/connections.ts';
 
-/** Null accepts the peer. `learner` is the learner that has the peer's id, which counts unless a voter set has it. */
+/**
+ * Null accepts the peer. `learner` is the key of the learner that is recorded with the peer's id, if any. That learner owns the
+ * id unless a voter set has bound the id to a key.
+ */
 export function refusalFor(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
   learner: PeerKey | null = null,
 ): Refusal | null {
-  const isLearners =
+  const isTakenByLearner =
     learner !== null && learner !== peer.key && keyBoundTo(known, peer.id) === null;
-  const code = isLearners ? 'ID_TAKEN' : refusalByKnownPeers(peer, known);
+  const code = isTakenByLearner ? 'ID_TAKEN' : refusalByKnownPeers(peer, known);
   switch (code) {
     case null:
       return null;

@@ -35,7 +35,7 @@ export class InviteCredentials {
   readonly #given: GivenInvite;
   readonly #store: InviteStore;
   readonly #identity: Identity;
-  #kept: readonly StoredInvite[] = [];
+  #localInvites: readonly StoredInvite[] = [];
   #code: Promise<JoinCodeKeys> | null = null;
   #codeKeys: JoinCodeKeys | null = null;
 
@@ -54,8 +54,8 @@ export class InviteCredentials {
       this.#codeKeys = await this.#code;
       return [this.#codeKeys.knock];
     }
-    this.#kept = await this.#store.newest(KNOCK_KEYS_MAX);
-    return this.#kept.map(({ group }) => group);
+    this.#localInvites = await this.#store.newest(KNOCK_KEYS_MAX);
+    return this.#localInvites.map(({ group }) => group);
   }
 
   /** The credentials for the one of {@link keys} that the other side has accepted. */
@@ -66,7 +66,8 @@ export class InviteCredentials {
       );
       return { kind: 'caller', signature };
     }
-    const invite = this.#given.invite ?? this.#kept.find(({ group }) => bytesEqual(group, knock));
+    const invite =
+      this.#given.invite ?? this.#localInvites.find(({ group }) => bytesEqual(group, knock));
     const { ticket } = must(invite, 'an accepted key belongs to an invite');
     const person = this.#given.invite?.person;
     return {
@@ -83,12 +84,13 @@ export class InviteCredentials {
 
   /** Whether the peer has a valid invite chain from the founder of the sought group. */
   hasMembershipProof({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
-    if (credentials.kind !== 'member' || !this.#isSought(credentials.roots, knock)) return false;
+    if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
+      return false;
     return verifyMemberCredentials(credentials, group, peer.key, verifySignature);
   }
 
   /** A join code names no group. An invite names the group id of its time, and the group may have forked since. */
-  #isSought(roots: GroupRoots, knock: Uint8Array): boolean {
+  #isInvitedGroup(roots: GroupRoots, knock: Uint8Array): boolean {
     const { id, origin } = groupOf(roots);
     return this.#codeKeys !== null || bytesEqual(id, knock) || bytesEqual(origin, knock);
   }
@@ -110,17 +112,17 @@ export class InviteCredentials {
       return true;
     return (
       evidence !== undefined &&
-      this.#held().some((held) => verifyClosureProof(held, evidence, isSigned))
+      this.#heldInvites().some((held) => verifyClosureProof(held, evidence, isSigned))
     );
   }
 
-  #held(): readonly HeldInvite[] {
+  #heldInvites(): readonly HeldInvite[] {
     const { invite } = this.#given;
     if (this.#codeKeys !== null) {
       const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
       return [{ group: null, invite: { key, maker: '', uses: 1 } }];
     }
-    const invites = invite === null ? this.#kept : [invite];
+    const invites = invite === null ? this.#localInvites : [invite];
     return invites.map(({ group, ticket }) => ({ group, invite: ticket.invite }));
   }
 }

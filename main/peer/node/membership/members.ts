@@ -54,7 +54,7 @@ export class Members {
   /** The features in each member's last HELLO, and this peer's own. */
   readonly #features = new Map<PeerKey, Features>();
   /** The peers whose last HELLO said that they are learners. */
-  readonly #saidLearner = new Set<PeerKey>();
+  readonly #announcedLearners = new Set<PeerKey>();
   #hasAnnouncedFeatures = false;
   /** The voters while there is no quorum; otherwise empty. */
   #neededVoters: readonly PeerId[] = [];
@@ -89,7 +89,7 @@ export class Members {
   }
 
   hasAnnouncedLearner(key: PeerKey): boolean {
-    return this.#saidLearner.has(key);
+    return this.#announcedLearners.has(key);
   }
 
   /** Whether the log, or else the member's HELLO, says that the member is a learner. */
@@ -119,7 +119,7 @@ export class Members {
       ...member,
       name,
       ...this.#membershipOf(key),
-      ...this.#linkOf(key),
+      ...this.#deviceLinkOf(key),
       ...this.#profile.seniorityOf(person),
       ...(joined !== null && { joined }),
       ...(features !== 0 && { features }),
@@ -129,7 +129,10 @@ export class Members {
     };
   }
 
-  /** A member that joined by mail may wait long for the quorum to announce its features. */
+  /**
+   * The features that a member must have if it has mail keys or is a learner. It can announce its features only with a quorum,
+   * for which a member that joined by mail may wait long.
+   */
   #impliedFeatures(key: PeerKey): Features {
     return this.mail.hasKeys(key) || this.isLearner(key) ? FEATURES_OF_MAIL_APPS : 0;
   }
@@ -163,7 +166,7 @@ export class Members {
     this.#deps.network.connections?.expect(ids);
   }
 
-  #linkOf(key: PeerKey): Pick<MemberEntry, 'person' | 'linkedBy' | 'linkedAt'> {
+  #deviceLinkOf(key: PeerKey): Pick<MemberEntry, 'person' | 'linkedBy' | 'linkedAt'> {
     const { group } = this.#deps;
     const person = group.personOf(key);
     if (person === key) return {};
@@ -206,8 +209,8 @@ export class Members {
 
   onConnected({ id, key }: ConnectedPeer, features: Features): void {
     this.#features.set(key, readFeaturesIn(features));
-    if (hasLearnerFlag(features)) this.#saidLearner.add(key);
-    else this.#saidLearner.delete(key);
+    if (hasLearnerFlag(features)) this.#announcedLearners.add(key);
+    else this.#announcedLearners.delete(key);
     this.#connected.set(id, key);
   }
 
@@ -219,7 +222,7 @@ export class Members {
     return key;
   }
 
-  /** Takes a committed voter set, from which the roster learns who has followed a fork. */
+  /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
   applyVoters(entry: Entry): void {
     const voters = votersIn(entry).map(({ key }) => key);
     this.#deps.group.mutableRoster?.applyVoters(entry.seq, voters);

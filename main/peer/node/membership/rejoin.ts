@@ -9,16 +9,19 @@ import type { MetadataStore } from '../folder-metadata.ts';
 import { randomJoinerId } from './ids.ts';
 
 /**
- * Rewrites the data of a stopped peer. `known` is its own promise and `heard` that of the member that refused it. The
- * promise is raised too, because older apps compare promises regardless of the id.
+ * Gives a stopped peer a new id. `theirPromise` is the promise of the member that refused it. The stored promise is raised too,
+ * because older apps compare promises regardless of the id.
  */
 export async function rejoinWithNewId(
   { metadata, store }: { readonly metadata: MetadataStore; readonly store: LogStore },
-  known: Epoch,
-  heard: Epoch,
+  ownPromise: Epoch,
+  theirPromise: Epoch,
 ): Promise<void> {
   // The id first: the old id must never be persisted with the new promise.
   await metadata.update({ selfId: randomJoinerId() });
-  const epoch = compareEpochs(heard, known) > 0 ? heard : { ...known, number: known.number + 1 };
+  const epoch =
+    compareEpochs(theirPromise, ownPromise) > 0
+      ? theirPromise
+      : { ...ownPromise, number: ownPromise.number + 1 };
   store.write({ number: 0, ops: [{ kind: 'promise', epoch }], urgent: true });
 }

@@ -37,9 +37,10 @@ export async function rekeyFolder(
     person,
   });
   const selfId = randomJoinerId();
-  // The credentials first: the old key does not need them, and the new one is lost without them.
+  // The credentials are saved first, in case of a crash in between: the old key does not need them, but the new key can't join
+  // without them.
   await store.saveGroup({ ...group, credentials }, null);
-  // The new key has promised nothing that it could have forgotten.
+  // The stale flag is cleared: the new key has made no promise that the copy could have lost.
   await store.saveMetadata({ ...metadata, selfId, privateKey: fresh.privateKey, stale: null });
   await store.close();
   return failures[0] === undefined ? ok(selfId) : err(failures[0]);

@@ -1,4 +1,7 @@
-/** Collects the joining peers whom this user's invites have turned away, for the status. The app stores them. */
+/**
+ * Collects the joining peers that were refused because one of this user's invites was expired or used up. They are reported in
+ * the status, and the app stores them.
+ */
 import {
   isWorthAdding,
   ofLatestInvites,

@@ -41,10 +41,13 @@ export class DetachedMessages {
   readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
   /** Messages whose predecessor has arrived, and that the replica has not been offered since. */
   readonly #attachable = new Set<MessageId>();
-  /** The ids of each running {@link addUnlessLogged}, without those that have arrived meanwhile. */
+  /**
+   * For each running {@link addUnlessLogged}, the ids that it is looking up in the store. An id is removed if its message arrives
+   * meanwhile.
+   */
   readonly #lookups = new Set<Set<MessageId>>();
   #controlBytes = 0;
-  #hasDropped = false;
+  #needsRewrite = false;
   #isClosed = false;
 
   constructor(deps: DetachedMessagesDeps) {
@@ -124,17 +127,20 @@ export class DetachedMessages {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;
     this.#drop(id);
-    // The replica has just written the message, with its text.
+    // The replica has just stored the message with its text, so the detached deletions of it must erase it now.
     for (const deletion of this.#deletions.get(id)?.values() ?? [])
       this.#deps.store.erase(deletion);
     const next = this.#next.get(id);
     if (next !== undefined) this.#attachable.add(next);
   }
 
-  /** Called after each turn of the replica. A catch-up is about to bring the messages as entries, so they wait for its end. */
+  /**
+   * Offers the replica the messages whose predecessors have arrived. Called after each `Ready`. During a catch-up it offers none,
+   * since the catch-up is about to deliver them as entries.
+   */
   attach(): void {
     const { core } = this.#deps;
-    this.#saveDrops();
+    this.#rewriteIfNeeded();
     if (this.#attachable.size === 0 || core.replica?.status().progress !== null) return;
     const chains = new Set<MessageId>();
     for (const first of this.#attachable) {
@@ -172,12 +178,12 @@ export class DetachedMessages {
       );
       if (!this.has(target)) this.#deps.store.erase(message);
     }
-    if (this.#erase(target ?? id) && target !== null) this.#hasDropped = true;
+    if (this.#erase(target ?? id) && target !== null) this.#needsRewrite = true;
   }
 
   /** Applies a deletion by another device of the author, which the caller has authorised. */
   eraseWith(target: MessageId, deletion: Message): void {
-    if (this.#erase(target, deletion)) this.#hasDropped = true;
+    if (this.#erase(target, deletion)) this.#needsRewrite = true;
   }
 
   #erase(id: MessageId, given?: Message): boolean {
@@ -200,7 +206,7 @@ export class DetachedMessages {
     const deletions = this.#deletions.get(target ?? '');
     deletions?.delete(author);
     if (target !== null && deletions?.size === 0) this.#deletions.delete(target);
-    this.#hasDropped = true;
+    this.#needsRewrite = true;
   }
 
   #evict(): void {
@@ -214,11 +220,11 @@ export class DetachedMessages {
       count -= 1;
       bytes -= body.length;
     }
-    this.#saveDrops();
+    this.#rewriteIfNeeded();
   }
 
-  #saveDrops(): void {
-    if (this.#hasDropped) this.#file.rewrite();
-    this.#hasDropped = false;
+  #rewriteIfNeeded(): void {
+    if (this.#needsRewrite) this.#file.rewrite();
+    this.#needsRewrite = false;
   }
 }

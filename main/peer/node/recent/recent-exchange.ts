@@ -49,9 +49,9 @@ export class RecentExchange {
   /** The connected peers that have the feature. */
   readonly #partners = new Map<PeerId, Partner>();
   /** By key, so that reconnecting does not refill a bucket. */
-  readonly #answers = new Map<PeerKey, TokenBucket>();
-  /** A commit index up to this is no reason to ask. */
-  #nearTo: Seq = LAG_THRESHOLD;
+  readonly #answerBuckets = new Map<PeerKey, TokenBucket>();
+  /** The local commit index plus {@link LAG_THRESHOLD}, as last computed. A remote commit index up to this triggers no request. */
+  #lagLimit: Seq = LAG_THRESHOLD;
   #answeredTo: Seq = 0;
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
@@ -72,10 +72,10 @@ export class RecentExchange {
 
   /** Takes the commit index in a peer's frame, before the replica sees that frame. */
   noteCommit(from: PeerId, theirs: Seq): void {
-    if (theirs <= this.#nearTo || theirs <= this.#answeredTo) return;
+    if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
     const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];
-    this.#nearTo = commit + LAG_THRESHOLD;
-    if (theirs <= this.#nearTo || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
+    this.#lagLimit = commit + LAG_THRESHOLD;
+    if (theirs <= this.#lagLimit || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
       return;
     this.#askedAt = now;
     this.#firstAskedAt ??= now;
@@ -111,8 +111,8 @@ export class RecentExchange {
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, source } = this.#deps;
     if (group.roster?.isMember(key) !== true) return;
-    const answers = this.#answers.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
-    this.#answers.set(key, answers);
+    const answers = this.#answerBuckets.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
+    this.#answerBuckets.set(key, answers);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !answers.tryTake(1, monotonicNow())) return;
     const commit = this.#commit;

@@ -8,7 +8,10 @@ import { isControlRecord } from '../../../../shared/record/record.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { GroupState } from '../membership/group-state.ts';
 
-/** The newest entries of one answer, and the most bytes of them. Their edits, deletions and hidings are newer, so among them. */
+/**
+ * The most entries in one answer, and the most bytes of them. The answer has the newest entries of the log, so it includes all
+ * their edits, deletions and hidings, which are newer still.
+ */
 export const RECENT_ENTRIES = 300;
 const ENTRY_BYTES_MAX = 512 * 1024;
 /** The most bytes of earlier records, which is enough for 1,000 members with their names and 1,000 topics. */
@@ -66,7 +69,10 @@ export class RecentSource {
     return [];
   }
 
-  /** The other peer lacks the records that have voided an admission or a removal, and would apply it. */
+  /**
+   * Whether an admission, removal or retirement is void. Such a record is not sent: the requesting peer lacks the records that
+   * have voided it, and would apply it.
+   */
   #isVoid({ body, id }: Message): boolean {
     const { roster } = this.#deps.group;
     const payload = payloadOf(body);

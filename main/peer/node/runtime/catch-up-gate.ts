@@ -16,14 +16,17 @@ export interface CatchUpGateDeps {
 
 export class CatchUpGate {
   readonly #deps: CatchUpGateDeps;
-  /** The FETCH frames of the latest turn that had any: the replica has given up on earlier ones. Null while the gate is open. */
+  /**
+   * The withheld FETCH frames of the latest `Ready` that had any; the replica has given up on earlier ones. Null while the gate
+   * is open.
+   */
   #held: readonly Send[] | null = null;
 
   constructor(deps: CatchUpGateDeps) {
     this.#deps = deps;
   }
 
-  /** The frames of one turn, without those that have to wait. */
+  /** Returns the frames of one `Ready` that may be sent now, and withholds the others. */
   pass(sends: readonly Send[]): readonly Send[] {
     if (this.#deps.holdCatchUp === undefined || !sends.some(isCatchUp)) return sends;
     if (this.#held === null && !this.#shouldClose()) return sends;

@@ -28,13 +28,14 @@ export class ClockSkew {
   #offset: number | null = null;
 
   /**
-   * Takes a peer's time; `counts` is false for an untrusted peer. Returns how far the local clock is behind,
-   * milliseconds, if it has just been found wrong; otherwise null. That is reported once, until the clocks agree again.
+   * Records a peer's wall-clock time. `isTrusted` is false for a peer that was never a voter, whose time is no evidence yet.
+   * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
+   * once, until the clocks agree again.
    */
-  note(who: PeerKey, theirs: number, own: number, counts = true): number | null {
-    const ahead = theirs - own;
+  note(who: PeerKey, theirs: number, localWallMs: number, isTrusted = true): number | null {
+    const ahead = theirs - localWallMs;
     this.#ahead.set(who, ahead);
-    if (!counts) {
+    if (!isTrusted) {
       this.#newcomers.add(who);
       return null;
     }
@@ -42,7 +43,7 @@ export class ClockSkew {
     this.#counted.add(who);
     const isFine = Math.abs(ahead) < SKEW_MIN_MS;
     if (isFine) this.#isReported = false;
-    if (isFine || this.#isReported || !this.#isCommon(ahead)) return null;
+    if (isFine || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
     this.#isReported = true;
     return ahead;
   }
@@ -61,11 +62,11 @@ export class ClockSkew {
   }
 
   /**
-   * Whether the wall clock has jumped against the monotonic clock `steady` since the last call, by an adjustment or a
-   * suspend. A jump discards all offsets.
+   * Whether the wall clock has jumped against the monotonic clock since the last call, by an adjustment or a suspend. A jump
+   * discards all offsets.
    */
-  hasJumped(own: number, steady: number): boolean {
-    const offset = own - steady;
+  hasJumped(localWallMs: number, monotonicMs: number): boolean {
+    const offset = localWallMs - monotonicMs;
     const jump = Math.abs(offset - (this.#offset ?? offset));
     if (this.#offset === null || jump >= AGREE_MS) this.#offset = offset;
     if (jump < AGREE_MS) return false;
@@ -76,16 +77,17 @@ export class ClockSkew {
   }
 
   /**
-   * The offsets of all known peers from the reference, which is the local clock unless a majority agrees on another.
+   * The reference time, and each known peer's offset from it. The reference is the local clock, unless a majority of the counted
+   * clocks agrees on another time.
    */
-  all(self: PeerKey, own: number): Clocks {
+  all(self: PeerKey, localWallMs: number): Clocks {
     const counted = [...this.#counted].map((who) => this.#ahead.get(who) ?? 0);
-    const right = counted.find((ahead) => this.#isCommon(ahead)) ?? 0;
+    const referenceOffset = counted.find((ahead) => this.#isMajorityOffset(ahead)) ?? 0;
     const ahead = [...this.#ahead, [self, 0] as const].map(([who, theirs]) => {
-      const wrong = theirs - right;
-      return [who, Math.abs(wrong) < AGREE_MS ? 0 : wrong] as const;
+      const skew = theirs - referenceOffset;
+      return [who, Math.abs(skew) < AGREE_MS ? 0 : skew] as const;
     });
-    return { now: own + right, ahead: Object.fromEntries(ahead) };
+    return { now: localWallMs + referenceOffset, ahead: Object.fromEntries(ahead) };
   }
 
   /** The member whose clock is furthest ahead, connected or not; null if none is noticeably ahead. */
@@ -99,7 +101,7 @@ export class ClockSkew {
   }
 
   /** Whether a majority of the counted clocks, and at least two, have this offset. */
-  #isCommon(ahead: number): boolean {
+  #isMajorityOffset(ahead: number): boolean {
     const agreeing = [...this.#counted].filter(
       (who) => Math.abs((this.#ahead.get(who) ?? 0) - ahead) < AGREE_MS,
     );

@@ -1,7 +1,7 @@
 /**
- * Drives the replica, the pure protocol core. Inputs are queued and stepped in one batch at the end of the event loop's turn.
- * The resulting `Ready` is carried out in the order that ready.ts demands: persist, send, read, apply. The replica is never
- * entered re-entrantly.
+ * Drives the replica, the pure protocol core, in turns. A turn steps the replica through all queued inputs, usually at the end of
+ * an event loop iteration, and carries out the resulting `Ready` in the order that shared/protocol/ready.ts demands: persist,
+ * send, read, apply. The replica is never entered re-entrantly.
  */
 import { runtime } from '#platform/runtime';
 import type { MessageId, PeerId, PeerKey } from '../../../../shared/model.ts';
@@ -101,7 +101,7 @@ export class CoreRunner {
     else if (this.#inbox.length === 1) queueMicrotask(() => this.#drainUnlessScheduled());
   }
 
-  /** Waiting for the end of the turn would wake an idle process a second time. */
+  /** Runs the turn for a keepalive input in a microtask: `setImmediate` would wake an idle process a second time. */
   #drainUnlessScheduled(): void {
     if (!this.#isScheduled) this.drain();
   }
@@ -111,7 +111,7 @@ export class CoreRunner {
     this.#inbox.push(input);
   }
 
-  /** Runs a turn after the current I/O, so that all inputs of this event loop turn share one write. */
+  /** Runs a turn after the current I/O, so that all inputs of this event loop iteration share one write. */
   schedule(): void {
     if (this.#isScheduled || this.#replica === null) return;
     this.#isScheduled = true;

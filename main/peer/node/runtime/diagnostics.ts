@@ -19,16 +19,16 @@ import type { PeerNetwork } from './network.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
 /** The most members that one run probes; each address takes a few seconds. */
-const TRIED_MAX = 12;
+const PROBED_MAX = 12;
 
-/** The timeout for a callback, which is longer than one probe. */
-const CALL_MS = 7_000;
+/** How long to wait for the result of a dial-back, milliseconds; longer than one probe. */
+const DIAL_BACK_TIMEOUT_MS = 7_000;
 
 /**
- * The least time between two callbacks by this peer. A member can claim any address, and so direct probes at an
- * unrelated host.
+ * The least time between two dial-backs by this peer, milliseconds. A member can advertise any address, and could so make this
+ * peer probe an unrelated host.
  */
-const CALLS_APART_MS = 3_000;
+const DIAL_BACK_INTERVAL_MS = 3_000;
 
 /** Probe results, the most informative first. */
 const BY_SIGNIFICANCE: readonly AddressProbeResult[] = [
@@ -50,13 +50,16 @@ export interface DiagnosticsDeps {
 }
 
 /** A member or seed without a connection. */
-interface Missed {
+interface UnconnectedPeer {
   /** Null if the name is not known yet. */
   readonly who: string | null;
   readonly address: string;
 }
 
-/** A peer that listens on loopback only advertises an address that leads the others to their own machines. */
+/**
+ * Probes another peer's advertised address. A loopback address that does not answer yields `for-itself`: that peer listens on
+ * loopback only, so its address leads every other peer to its own machine.
+ */
 export async function probeAddress(
   place: Address,
   listening: Address | null,
@@ -80,7 +83,7 @@ export function groupSeedsByHost(seeds: readonly string[]): readonly string[] {
 
 export class Diagnostics {
   readonly #deps: DiagnosticsDeps;
-  #calledAt = -Infinity;
+  #dialledBackAt = -Infinity;
   #onDialBackResult: ((isReached: boolean) => void) | null = null;
 
   constructor(deps: DiagnosticsDeps) {
@@ -94,7 +97,7 @@ export class Diagnostics {
     const missed = role === 'joining' ? this.#seeds() : this.#absent();
     const [inward, ...outward] = await Promise.all([
       this.#probeInbound(),
-      ...missed.slice(0, TRIED_MAX).map((each) => this.#probeOutbound(each)),
+      ...missed.slice(0, PROBED_MAX).map((each) => this.#probeOutbound(each)),
     ]);
     const isFar = outward.some(
       (finding) =>
@@ -109,7 +112,7 @@ export class Diagnostics {
     ];
   }
 
-  /** Handles callback requests and results; false for any other presence. */
+  /** Handles dial-back requests and results; false for any other presence. */
   take(who: PeerKey, presence: Presence): boolean {
     if (presence.kind === 'dial-back') void this.#dialBack(who);
     else if (presence.kind === 'dial-back-result') this.#onDialBackResult?.(presence.isReached);
@@ -123,11 +126,11 @@ export class Diagnostics {
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 
-  #seeds(): readonly Missed[] {
+  #seeds(): readonly UnconnectedPeer[] {
     return groupSeedsByHost(this.#deps.seeds).map((address) => ({ who: null, address }));
   }
 
-  #absent(): readonly Missed[] {
+  #absent(): readonly UnconnectedPeer[] {
     const { id, members, peers } = this.#deps.status.current();
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
@@ -136,7 +139,7 @@ export class Diagnostics {
       .map(({ address, name }) => ({ who: name, address }));
   }
 
-  async #probeOutbound({ address, who }: Missed): Promise<Finding> {
+  async #probeOutbound({ address, who }: UnconnectedPeer): Promise<Finding> {
     const places = parseAddressList(address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(
       places.map(async (place) => ({
@@ -169,16 +172,16 @@ export class Diagnostics {
     const far = new Set(farLinks.map(({ to }) => to));
     // A member in another network can't call back, whatever the firewall allows.
     const helper = peers.find(({ connected, id }) => connected && !far.has(id));
-    const isReached = helper === undefined ? null : await this.#requestCallback(helper.id);
+    const isReached = helper === undefined ? null : await this.#requestDialBack(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
     const kind = isReached === null ? 'nobody-to-call' : 'not-called';
     return [{ kind, port, command: network.firewallCommand(port) }];
   }
 
   /** Null after a timeout. */
-  async #requestCallback(helper: PeerId): Promise<boolean | null> {
+  async #requestDialBack(helper: PeerId): Promise<boolean | null> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(null), CALL_MS);
+      const timer = setTimeout(() => resolve(null), DIAL_BACK_TIMEOUT_MS);
       this.#onDialBackResult = (isReached) => {
         clearTimeout(timer);
         resolve(isReached);
@@ -191,8 +194,8 @@ export class Diagnostics {
   async #dialBack(who: PeerKey): Promise<void> {
     const member = this.#deps.status.current().members.find(({ key }) => key === who);
     const now = performance.now();
-    if (member === undefined || now - this.#calledAt < CALLS_APART_MS) return;
-    this.#calledAt = now;
+    if (member === undefined || now - this.#dialledBackAt < DIAL_BACK_INTERVAL_MS) return;
+    this.#dialledBackAt = now;
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(places.map((place) => network.probePort(place)));
     this.#deps.network.sendPresence(

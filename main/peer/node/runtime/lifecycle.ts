@@ -86,7 +86,10 @@ export class Lifecycle {
     this.#startError ??= error;
   }
 
-  /** A member has seen newer data of this peer. The peer closes, and its host reopens it under a new id (rejoin.ts). */
+  /**
+   * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it under
+   * a new id (main/peer/node/membership/rejoin.ts).
+   */
   rolledBack(error: PeerError, theirPromise: Epoch | null): void {
     if (this.#isClosing) return;
     this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;

@@ -27,7 +27,7 @@ import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
 import { unreachableError } from './unreachable.ts';
 
-/** The network handles the other events of its connections itself. */
+/** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */
 export type NetworkEvents = Omit<
   ConnectionHandlers,
   'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
@@ -247,7 +247,7 @@ export class PeerNetwork {
       ...events(),
       found: (isFound, missing) => this.#onReachability(isFound, missing),
       moved: (address) => this.#onMoved(address),
-      // An address that has worked before may come back, whereas a new one may be a typo.
+      // The peer waits for a missing host only if it has listened there before. A new host may be a typo, so `listen` fails.
       hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, deadEnd, why) => {
         lifecycle.emit({ kind: 'error', error: unreachableError(address, deadEnd, why) });

@@ -41,11 +41,12 @@ const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
 ]);
 
 /**
- * Refusals in which one member may be mistaken, because it is behind or its clock is wrong. Other members are tried.
+ * Refusal codes about which a single member may be wrong, because its log is behind or its clock is off. The joining peer tries
+ * other members first.
  */
 const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
-/** A refusal is final once every member that answers has given it for this long, milliseconds. */
+/** An {@link UNSURE} refusal becomes fatal once every member that answers has refused this peer for this long, milliseconds. */
 const UNANIMOUS_MS = 60_000;
 
 const OLD_COPY: PeerError = {
@@ -85,7 +86,7 @@ export function isTrustedToRefuse(
 }
 
 export interface RefusalContext {
-  /** See {@link isTrustedToRefuse}. */
+  /** The refusing peer is trusted: see {@link isTrustedToRefuse}. */
   readonly counts: boolean;
   /** This peer has verified that its invite is invalid. */
   readonly isOver: boolean;
@@ -107,7 +108,7 @@ export function fatalErrorFor(
   // While the id is unbound, a voter set may still give it to this peer.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && trusted) return fatalError('ID_TAKEN');
-  // A joining peer has no other source than the members that it asks.
+  // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
   const isSure = trusted && (isUnanimous || !UNSURE.has(code));
   if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;

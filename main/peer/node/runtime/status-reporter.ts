@@ -69,7 +69,7 @@ export class StatusReporter {
     return mailbox === null ? {} : { mailbox };
   }
 
-  /** Emits a status if anything has changed. `changed` is the replica's status if that has. */
+  /** Emits a status event if anything has changed. `changed` is the replica's new status, or null if that is unchanged. */
   flush(changed: ReplicaStatus | null): void {
     const { core, lifecycle } = this.#deps;
     const status = changed ?? (this.#isDirty ? core.replica?.status() : undefined);
