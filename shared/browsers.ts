@@ -1,4 +1,4 @@
-/** The oldest browsers that run the page. e2e/browser-support.test.ts holds the sources and the docs against them. */
+/** The oldest browsers that can run the page. e2e/browser-support.test.ts checks the sources and the docs against them. */
 
 /** Each also stands for its phone version. Every browser on an iPhone is the Safari of its iOS. */
 export const BROWSERS = { Chrome: 125, Firefox: 125, Safari: 17.5 } as const;

@@ -27,7 +27,7 @@ export const FEATURE = {
   mailbox: 7,
   /** Sends the newest messages to a peer that is far behind (main/peer/node/recent/). */
   recent: 8,
-  /** Knows persons with several devices. Older apps would compute another roster. */
+  /** Supports persons with several devices. Older apps would compute a different roster. */
   devices: 9,
   /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
   notes: 10,
@@ -35,11 +35,11 @@ export const FEATURE = {
   direct: 11,
   /** Reads ENTRIES frames in their compact encoding (main/peer/network/compact-entries.ts). */
   compactEntries: 16,
-  /** Covers spoilers. Older apps show their words between bars. */
+  /** Conceals spoilers. Older apps show the text with its `||` markers. */
   spoilers: 14,
   /** Shows pins, the group's description, and pictures of members and groups. Older apps ignore them. */
   groupInfo: 12,
-  /** Rings phones by the subscriptions in letters (shared/push/ringer.ts). A page without a forwarder lacks it. */
+  /** Sends Web Pushes to the subscriptions in letters (shared/push/ringer.ts). A page without a forwarder lacks this feature. */
   ringing: 17,
 } as const;
 
@@ -47,7 +47,7 @@ export const FEATURE = {
 export const OWN_FEATURES =
   Object.values(FEATURE).reduce<number>((all, one) => all | (1 << one), 0) >>> 0;
 
-/** The features of every app that has mail keys or runs in a browser. A feature added later does not belong here. */
+/** The features that can be assumed of any app that has mail keys or runs in a browser. Don't add later features here. */
 export const FEATURES_OF_MAIL_APPS = [
   ...(['files', 'linkPreviews', 'hidings', 'lists', 'topics', 'mailbox'] as const),
   ...(['devices', 'notes', 'direct', 'spoilers', 'groupInfo'] as const),
@@ -57,7 +57,7 @@ export const FEATURES_OF_MAIL_APPS = [
 const IS_LEARNER = 30;
 
 /** Features that only concern a connection's two ends and need not be announced to the group. */
-const OF_LINKS =
+const CONNECTION_FEATURES =
   (1 << FEATURE.longRefusals) |
   (1 << FEATURE.padding) |
   (1 << FEATURE.recent) |
@@ -66,7 +66,7 @@ const OF_LINKS =
 
 /** The subset of `features` that an app needs to read other members' records. */
 export function readFeaturesIn(features: Features): Features {
-  return (features & ~OF_LINKS) >>> 0;
+  return (features & ~CONNECTION_FEATURES) >>> 0;
 }
 
 /** The bits that a learner sends in its HELLO. */

@@ -13,10 +13,10 @@ import { viewQuorum } from './quorum-view.ts';
 const MISSING_MS = 15_000;
 
 /** The forking member still counts as present if it was connected less than this long ago, milliseconds. */
-const COMPANY_MS = 60_000;
+const RECENTLY_CONNECTED_MS = 60_000;
 
 /** Members repeat a fork announcement on every dial. It expires if it is not repeated for this long, milliseconds. */
-const OFFER_MS = 60_000;
+const OFFER_EXPIRY_MS = 60_000;
 
 /** A fork, as announced by one of its members. */
 export interface ForkOffer {
@@ -46,11 +46,11 @@ export interface ForkObservations {
  */
 export type ForkReaction = 'wait' | 'forget' | 'ask' | 'come-along';
 
-export function reactionToFork(offer: ForkOffer, standpoint: ForkObservations): ForkReaction {
-  const { now, withoutQuorumSince } = standpoint;
-  if (now - offer.heardAt > OFFER_MS) return 'forget';
+export function reactionToFork(offer: ForkOffer, observed: ForkObservations): ForkReaction {
+  const { now, withoutQuorumSince } = observed;
+  if (now - offer.heardAt > OFFER_EXPIRY_MS) return 'forget';
   if (now - (withoutQuorumSince ?? offer.since) < MISSING_MS) return 'wait';
-  return withoutQuorumSince !== null && comesAlong(offer, standpoint) ? 'come-along' : 'ask';
+  return withoutQuorumSince !== null && comesAlong(offer, observed) ? 'come-along' : 'ask';
 }
 
 /**
@@ -59,9 +59,9 @@ export function reactionToFork(offer: ForkOffer, standpoint: ForkObservations): 
  */
 function comesAlong({ by, from }: ForkOffer, { now, partedAt, status }: ForkObservations): boolean {
   const { commit, id, lists, members, peers } = status();
-  const decider = members.find(({ key, voter }) => voter && key === by);
-  const isTogether = partedAt !== null && now - partedAt < COMPANY_MS;
-  if (decider === undefined || !isTogether || from <= commit) return false;
-  const present = { id: decider.id, connected: true, suspected: false };
+  const forker = members.find(({ key, voter }) => voter && key === by);
+  const wasConnected = partedAt !== null && now - partedAt < RECENTLY_CONNECTED_MS;
+  if (forker === undefined || !wasConnected || from <= commit) return false;
+  const present = { id: forker.id, connected: true, suspected: false };
   return !viewQuorum({ id, lists, peers: [...peers, present] }).isQuorum;
 }

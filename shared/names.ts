@@ -32,7 +32,7 @@ export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
-/** Whether the group's ids were chosen by people. Those that the app has drawn mean nothing to the user. */
+/** Whether users have typed the group's ids. Ids that the app has drawn at random mean nothing to the user. */
 export function hasTypedIds({ members }: { readonly members: readonly MemberEntry[] }): boolean {
   return !members.some(({ id }) => id === APP_FOUNDER_ID);
 }
@@ -42,20 +42,21 @@ const namesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, st
 
 /**
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
- * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key gives the name of its person.
+ * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key
+ * gives the name of its person.
  */
 export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
-  const before = namesCache.get(members);
-  if (before !== undefined) return before;
+  const cached = namesCache.get(members);
+  if (cached !== undefined) return cached;
   /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
   const namesakes = new Map<string, number>();
   const made = uniqueNames(members, (member, isTaken) => {
     const name = plainName(member);
     const skeleton = skeletonOf(name);
-    let place = (namesakes.get(skeleton) ?? 0) + 1;
-    const numbered = (): string => (place === 1 ? name : `${name} (${place})`);
-    while (isTaken(numbered())) place += 1;
-    namesakes.set(skeleton, place);
+    let ordinal = (namesakes.get(skeleton) ?? 0) + 1;
+    const numbered = (): string => (ordinal === 1 ? name : `${name} (${ordinal})`);
+    while (isTaken(numbered())) ordinal += 1;
+    namesakes.set(skeleton, ordinal);
     return numbered();
   });
   namesCache.set(members, made);
@@ -66,12 +67,12 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
 const windowNamesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
 
 /**
- * The display names in a window. Where it shows ids, “Ann (2)” would read as the id 2, so the name is “Ann (id 3)” there.
- * Exports and the terminal use {@link displayNamesOf}.
+ * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so a namesake is
+ * “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
  */
 export function windowNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
-  const before = windowNamesCache.get(members);
-  if (before !== undefined) return before;
+  const cached = windowNamesCache.get(members);
+  if (cached !== undefined) return cached;
   if (!hasTypedIds({ members })) return displayNamesOf(members);
   const made = uniqueNames(members, (member, isTaken) => {
     let name = plainName(member);
@@ -111,8 +112,8 @@ const namesakesCache = new WeakMap<readonly MemberEntry[], ReadonlySet<PersonKey
 
 /** The members whose name equals, or is confusable with, another member's. Former members are ignored. */
 export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<PersonKey> {
-  const before = namesakesCache.get(members);
-  if (before !== undefined) return before;
+  const cached = namesakesCache.get(members);
+  if (cached !== undefined) return cached;
   const bySkeleton = new Map<string, PersonKey[]>();
   for (const member of personsOf(members).filter(isCurrentMember)) {
     const skeleton = skeletonOf(plainName(member));

@@ -8,7 +8,7 @@ import {
   type PersonKey,
 } from './model.ts';
 
-/** The person who owns a member's device, or the user of a status. */
+/** The person that a member entry or a peer's status belongs to: `person` for a linked device, otherwise the device's own key. */
 export function selfOf({ key, person }: Pick<MemberEntry, 'key' | 'person'>): PersonKey {
   return person ?? key;
 }
@@ -90,7 +90,7 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     address,
     voter: current.some(({ voter }) => voter),
     ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
-    // What a person can read, all their devices must be able to.
+    // A person supports only the features that all of their current devices support.
     features: current.reduce((all, { features = 0 }) => all & features, shown?.features ?? 0) >>> 0,
   };
 }

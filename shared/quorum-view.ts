@@ -42,7 +42,7 @@ export function viewQuorum(status: QuorumStatus): QuorumView {
   const members = ascending(new Set(voterSets.flat()));
   const connected = members.filter((id) => id === status.id || heard.has(id));
   const absent = members.filter((id) => !connected.includes(id));
-  // A stale peer needs another voter, and then any one will do where it would be a quorum by itself (S12).
+  // A stale peer needs one other voter (S12). If it would otherwise be a quorum by itself, any voter will do.
   const lacksOther = status.stale === true && connected.every((id) => id === status.id);
   const suffices = isQuorumOfEach(connected, voterSets);
   const complete = suffices && !lacksOther;
@@ -63,13 +63,13 @@ function wantedOf(presence: VoterPresence): readonly PeerId[] {
   const { absent, voterSets } = presence;
   // Voters that are in the same sets, and highest in the same sets, are interchangeable. So only one of each
   // equivalence class is tried, and there are few classes.
-  const kindOf = (id: PeerId): string =>
+  const classOf = (id: PeerId): string =>
     voterSets.map((set) => (Math.max(...set) === id ? 2 : set.includes(id) ? 1 : 0)).join(' ');
-  const examples = new Map(absent.map((id) => [kindOf(id), id]));
+  const examples = new Map(absent.map((id) => [classOf(id), id]));
   const helping = new Set(
     [...examples].flatMap(([each, id]) => (canHelp(id, presence) ? each : [])),
   );
-  return absent.filter((id) => helping.has(kindOf(id)));
+  return absent.filter((id) => helping.has(classOf(id)));
 }
 
 /** Whether there is a set of absent voters that completes the quorum together with this one, but not without it. */
@@ -81,12 +81,12 @@ function canHelp(id: PeerId, { connected, absent, voterSets }: VoterPresence): b
   // shows whether this one is needed. With two voter sets the result depends on the order (one voter may serve both
   // sets, or two others one set each), so the search runs from both ends.
   return [others, others.toReversed()].some((order) => {
-    let beside = others;
+    let kept = others;
     for (const other of order) {
-      const fewer = beside.filter((one) => one !== other);
-      if (completes([...fewer, id])) beside = fewer;
+      const fewer = kept.filter((one) => one !== other);
+      if (completes([...fewer, id])) kept = fewer;
     }
-    return completes([...beside, id]) && !completes(beside);
+    return completes([...kept, id]) && !completes(kept);
   });
 }
 

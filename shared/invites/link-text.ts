@@ -33,13 +33,13 @@ const INVISIBLE = /[\p{Cf}\p{Default_Ignorable_Code_Point}\\]/gu;
 const QUOTE_MARKS = /(?<=^|\s)(?:[>|]\s*)+/g;
 
 /** Matches text that is not quoted-printable, where each `=` is followed by a hex code or a line break (RFC 2045). */
-const NOT_OF_MAIL = /=(?![0-9a-f]{2}|\s)/i;
+const NOT_QUOTED_PRINTABLE = /=(?![0-9a-f]{2}|\s)/i;
 
 /** The queries of all candidate links in the text, the likeliest first. */
 export function* linkQueriesIn(text: string, kind: LinkKind = 'join'): Iterable<string> {
-  const readings = [text, fromMail(text)];
-  for (const plain of NOT_OF_MAIL.test(text) ? readings : readings.toReversed()) {
-    for (const candidate of candidatesIn(asTyped(plain))) {
+  const readings = [text, decodeQuotedPrintable(text)];
+  for (const plain of NOT_QUOTED_PRINTABLE.test(text) ? readings : readings.toReversed()) {
+    for (const candidate of candidatesIn(stripFormatting(plain))) {
       const [, found, query] = LINK.exec(unwrapRedirects(decodeAmpersands(candidate))) ?? [];
       if (found?.toLowerCase() !== kind) continue;
       // Trims trailing punctuation. Matched from the start, because matching from the end is slow on a text that is all
@@ -50,7 +50,7 @@ export function* linkQueriesIn(text: string, kind: LinkKind = 'join'): Iterable<
   }
 }
 
-/** Joins a wrapped link: first the whole rest of the text, then ever more of its fragments. */
+/** The ways to rejoin a wrapped link: first with all the text after it, then its first 1, 2, 3, … fragments alone. */
 function* candidatesIn(text: string): Iterable<string> {
   // Even the scheme may be wrapped; it is then found after joining.
   const start = Math.max(0, text.search(SCHEME));
@@ -62,12 +62,12 @@ function* candidatesIn(text: string): Iterable<string> {
 }
 
 /** Removes invisible characters and quote marks, and splits ligatures from PDFs. */
-function asTyped(text: string): string {
+function stripFormatting(text: string): string {
   return text.replaceAll(INVISIBLE, '').replaceAll(QUOTE_MARKS, '').normalize('NFKC');
 }
 
 /** Decodes quoted-printable: `=3D` for `=`, and `=` before a soft line break. */
-function fromMail(source: string): string {
+function decodeQuotedPrintable(source: string): string {
   return source.replaceAll(/=\s+/g, '').replaceAll(/(?:=[0-9a-f]{2})+/gi, (codes) => {
     const bytes = codes.slice(1).split('=');
     return decodeUtf8(Uint8Array.from(bytes, (byte) => Number.parseInt(byte, 16))) ?? '\ufffd';

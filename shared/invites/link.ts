@@ -2,7 +2,8 @@
  * Parses invite links: `lockstep://join?invite=…&name=…&by=…&people=…&seed=HOST:PORT&seed=…&group=…`. The app and the site's
  * invitation page share this code, so they accept the same links. Keys stay base64url text.
  *
- * An invite for another device of its maker, `lockstep://device?ticket=…`, has the same other fields. Neither form is ever accepted in place of the other.
+ * A device link, `lockstep://device?ticket=…`, invites another device of its maker. It has `ticket` in place of `invite`,
+ * and no `people`. Neither form is ever accepted in place of the other.
  */
 import { NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -21,7 +22,7 @@ export interface InviteLink {
   readonly link: string;
   /** The group's id, base64url. */
   readonly group: string;
-  /** The id to which a fork's records are bound, base64url; null if it is `group`, or damaged. */
+  /** For a fork: the original group id, to which its records stay bound, base64url. Null if the field is absent or damaged. */
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
   readonly ticket: string;
@@ -35,9 +36,9 @@ export interface InviteLink {
   readonly relays: readonly string[];
 }
 
-/** 16 and 138 bytes. The unused bits of the last character must be 0, so that each value has one encoding. */
+/** A group id of 16 bytes. The unused bits of the last character must be 0, so that each id has one encoding. */
 const GROUP = /^[\w-]{21}[AQgw]$/;
-/** The field with the ticket, and its form. A device's ticket has 171 bytes. */
+/** For each kind of link, the query field with the ticket and its pattern: 138 bytes, or 171 for a device. */
 const TICKETS = {
   join: { field: 'invite', form: /^[\w-]{184}$/ },
   device: { field: 'ticket', form: /^[\w-]{228}$/ },

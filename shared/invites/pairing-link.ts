@@ -11,14 +11,17 @@ export function pairingLinkOf(invite: string): string {
   return invite.replace(INVITE_START, 'lockstep://link');
 }
 
-/** The text from its pairing link on, as the invite parser reads it; null if it has none. The link may be wrapped. */
+/**
+ * Rewrites the pairing link in a text, which may be wrapped, as an invite link for the invite parser. Drops the text
+ * before the link; null if there is no link.
+ */
 export function inviteInPairingLink(text: string): string | null {
   const whole = PAIRING_LINK.test(text) ? text : text.replaceAll(/\s/g, '');
   const start = whole.search(PAIRING_LINK);
   return start === -1 ? null : whole.slice(start).replace(PAIRING_LINK, INVITE_START);
 }
 
-/** Whether a text has a link that would link this device to the link maker's person. */
+/** Whether a text has a pairing link or a device link. Either would make this a device of the person who made the link. */
 export function linksDevice(text: string): boolean {
   return inviteInPairingLink(text) !== null || hasDeviceInvite(text);
 }

@@ -20,10 +20,10 @@ export interface StoredTurnedAway extends TurnedAway {
 /** Any holder of an old link can make up peers, so an invite is reported for only this many. */
 export const TURNED_AWAY_PER_INVITE_MAX = 30;
 
-/** The invites that are remembered, the latest ones. */
+/** Refusals are kept only for this many invites, the most recent ones. */
 const INVITES_MAX = 8;
 
-/** Whether a list lacks this peer, and has room for it. */
+/** True if the list has no entry for this peer and invite yet, and the invite is below its limit of entries. */
 export function isWorthAdding(
   list: readonly TurnedAway[],
   { invite, who }: Pick<TurnedAway, 'invite' | 'who'>,

@@ -32,7 +32,7 @@ export interface Capabilities {
   readonly notifies: boolean;
   /** Voice messages. Browsers give no microphone to a page on plain http. */
   readonly records: boolean;
-  /** It has candidates for `chooseFileServers`. */
+  /** The host has default file servers that `chooseFileServers` can probe. */
   readonly hasFileServers: boolean;
 }
 

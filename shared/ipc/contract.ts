@@ -44,7 +44,7 @@ export type FormField =
   | 'port'
   | null;
 
-/** Why a form was refused, in words a person can act on. */
+/** Why a form was rejected, with an actionable message for the user. */
 export interface FormError {
   readonly field: FormField;
   readonly code: string;
@@ -117,7 +117,7 @@ export interface GroupCard {
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
-  /** For a direct chat: the user's first texts that have left this device beside the invitation. */
+  /** For a direct chat: the user's first texts that were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
@@ -145,11 +145,14 @@ export interface GroupCard {
   readonly earlyAuthor?: string;
   /** Missing while the group has no topics. */
   readonly topics?: TopicUnreadState;
-  /** Where the group's invites must be usable; null until the user has said. */
+  /** Where the group's invites must work; null until the user has chosen. */
   readonly reach: InviteReach | null;
   /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
-  /** `undecided` until the mailbox has been on, or its offer declined. Absent if this app stays out of every mailbox. */
+  /**
+   * `undecided` until the mailbox has been switched on, or the user has declined the offer to do so. Absent if this app
+   * never uses a mailbox.
+   */
   readonly mailbox?: 'undecided' | 'decided';
   /** When this app first opened the group, milliseconds since 1970. */
   readonly joinedAt: number;
@@ -183,7 +186,7 @@ export interface NewestMessage {
   readonly author: string;
   readonly isSelf: boolean;
   readonly text: string;
-  /** The author's wall clock, milliseconds since 1970. */
+  /** When the message was written, milliseconds since 1970: see `Row.sentAt`. */
   readonly sentAt: number;
 }
 
@@ -196,7 +199,10 @@ export interface NearbyView {
    * on request. Null where it starts automatically.
    */
   readonly search: 'possible' | 'running' | null;
-  /** The latest join request. `number` is also shown on the member's screen; it is empty until a member answers. */
+  /**
+   * The user's latest outgoing join request. `number` is a confirmation number that the member's screen shows too; it
+   * is empty until a member responds.
+   */
   readonly asked: {
     readonly id: string;
     readonly name: string;
@@ -247,7 +253,10 @@ export interface AppView {
   readonly update: AvailableUpdate | null;
   /** A text for each of the app's files that was found damaged; absent if there is none, or the user has dismissed them. */
   readonly damage?: readonly string[];
-  /** Changes when the last listing of messages across groups may be outdated; absent until then. */
+  /**
+   * A counter that invalidates the listings across groups (saved messages, search): the renderer reloads them when it
+   * changes. Absent until the first change.
+   */
   readonly listingVersion?: number;
   /** The page from which this app can be downloaded; absent if this build has none. */
   readonly download?: string;
@@ -266,14 +275,14 @@ export interface FirstText {
   readonly sentAt: number;
 }
 
-/** A direct chat as the group where it began knows it. The face is the other person's. */
+/** A direct chat, as seen from the shared group in which it began. The inherited `ChatFace` fields describe the other person. */
 export interface DirectChatView extends ChatFace {
   /** The chat's group id, hex. */
   readonly chat: string;
   /** The group where it began. */
   readonly group: GroupRef;
   readonly own: ChatFace;
-  /** What the other person has written first, until the chat opens here. */
+  /** The other person's first texts, which came with the invitation. Shown until the chat is open on this device. */
   readonly texts: readonly FirstText[];
 }
 
@@ -306,7 +315,7 @@ export interface InvitePreview {
   readonly seeds: readonly string[];
   /** Joining contacts the mailbox relays that the link names. */
   readonly usesMailbox?: true;
-  /** The local group that the invite leads to; null if the user is not a member, or must rejoin. */
+  /** The user's existing group that the invite is for; null if the user is not a member, or must rejoin. */
   readonly known: GroupRef | null;
 }
 
@@ -314,7 +323,7 @@ export interface InvitePreview {
 export type GroupPhase =
   | { readonly kind: 'opening' }
   | {
-      /** Dialling a seed; `notice` says what is not answering. Cancel is possible. */
+      /** The peer is dialling a seed address; `notice` tells the user what does not respond. The user can cancel. */
       readonly kind: 'joining';
       readonly target: string;
       /**
@@ -333,8 +342,9 @@ export type GroupPhase =
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isLocalProblem?: true;
       /**
-       * The join request goes by mail. Once a relay has it, the peer is `checking` for a welcome, and `posted` if there is none;
-       * `refused` if its invite has ended. There is no `notice` then.
+       * The join request goes by mail. `posting`: no relay has it yet. `checking`: a relay has it, and the peer looks
+       * for a welcome. `posted`: there is no welcome yet. `refused`: the invite is no longer valid. There is no
+       * `notice` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
       readonly teaser?: Teaser;
@@ -374,9 +384,12 @@ export function isStuck({ deadEnd = 'silent', isLocalProblem }: JoiningPhase): b
   return isLocalProblem === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
 }
 
-/** The end of a conversation's final part, with some of its rows. */
+/** The extent of a conversation's final part, and some of its rows. */
 export interface ConversationView {
-  /** Row positions are valid only within one numbering. A new numbering comes with its own snapshot. */
+  /**
+   * Generation id of the row positions: they are valid only while it stays the same. A new generation comes with its
+   * own snapshot.
+   */
   readonly numbering: number;
   /** The view has only this topic's rows, with their own positions. Absent in the all-topics view. */
   readonly topic?: TopicId;
@@ -436,7 +449,10 @@ export interface PresenceView {
   readonly writing: readonly PersonKey[];
   /** Read receipts: each member's read position. */
   readonly readTo: Readonly<Record<PersonKey, Seq>>;
-  /** For each device, the newest of the user's messages that it has shown before that had a number. */
+  /**
+   * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before
+   * the message was final.
+   */
   readonly readOwnTo?: Readonly<Record<PeerKey, MessageId>>;
   /** Each member's last-seen state, persisted across restarts. */
   readonly lastSeen: Readonly<Record<PeerKey, LastSeen>>;
@@ -453,8 +469,8 @@ export interface LastSeen {
   /** The user's newest messages that this member has stored, because it ordered them as a provisional leader. */
   readonly holds?: readonly MessageId[] | undefined;
   /**
-   * When this app last had evidence of them: directly, through another member, or by receiving a message that they
-   * wrote at any time. Milliseconds since 1970; absent if there was none.
+   * When this app last had a sign of life from the member: directly, through another member, or by receiving a message
+   * of theirs, however old. Milliseconds since 1970; absent if there was none.
    */
   readonly aliveAt?: number | undefined;
   /** When they last wrote a record, sent a read mark by mail, or were online through another member. Milliseconds since 1970. */
@@ -514,7 +530,7 @@ export const FILE_QUOTAS_GB = [1, 5, 10, 50, 100, 500] as const;
 /** The disk usage of files, as the settings show it. */
 export interface FileUsage {
   readonly bytes: number;
-  /** Nothing can be evicted, so new files are downloaded only on request. */
+  /** The quota is reached and no file can be evicted, so new files are downloaded only on request. */
   readonly isFull: boolean;
 }
 
@@ -551,7 +567,7 @@ export interface Settings {
   readonly alwaysOn: boolean | null;
   readonly textSize: (typeof TEXT_SIZES)[number];
   readonly fileRoom: (typeof FILE_QUOTAS_GB)[number];
-  /** The site to which invitations lead, in place of the build's own. */
+  /** The URL of the website that invitations point to; overrides the build's default. */
   readonly site?: string | undefined;
 }
 

@@ -41,7 +41,7 @@ export type LeftOutGroup = { readonly name: string } & (
   | { readonly why: 'no-browsers' | 'no-mailbox' | 'not-open' }
 );
 
-/** Links for a new device that cannot be online at the same time as this one. */
+/** The device links with which a new device joins the user's groups if it cannot be online at the same time as this one. */
 export interface DeviceLinks {
   /** A device link to each group; empty if there is none. */
   readonly text: string;
@@ -49,7 +49,7 @@ export interface DeviceLinks {
   readonly leftOut: readonly string[];
 }
 
-/** Linking, on the device that has the groups. */
+/** The state of linking on the existing device, which shows the pairing link. */
 export type LinkOfferView = { readonly route: LinkRoute } & LinkOfferStep;
 
 export type LinkOfferStep =
@@ -62,9 +62,9 @@ export type LinkOfferStep =
 
 /** Linking, on the new device. */
 export type LinkRequestView =
-  /** A device link was opened. Nothing has been contacted yet. */
+  /** A pairing link or device links were opened, and the user must confirm. Nothing has been contacted yet. */
   | { readonly kind: 'question'; readonly usesInternet: boolean }
-  /** `number` is null until the other device has answered. */
+  /** `number`, which the user compares, is null until the other device responds. `isSilent`: that device seems unreachable. */
   | { readonly kind: 'waiting'; readonly number: string | null; readonly isSilent: boolean }
   /** Linked. The groups that this device had before are shared only if the user says so. */
   | { readonly kind: 'sharing' }
@@ -76,7 +76,7 @@ export interface DevicesView {
   /** The routes by which this device can link another, the better one for a phone first. */
   readonly routes: readonly LinkRoute[];
   readonly leftOut: readonly LeftOutGroup[];
-  /** The names of the groups that the user has kept to this device. */
+  /** The names of the groups that the user has chosen not to share with their other devices. */
   readonly withheld: readonly string[];
   readonly offer: LinkOfferView | null;
   readonly request: LinkRequestView | null;

@@ -1,18 +1,24 @@
 /** The IPC data types for the recovery file (docs/devices.md). */
 
-/** Several times a file with {@link RECOVERY_GROUPS_MAX} groups, as UTF-16. */
+/** Size limit of a recovery file: several times the size of one with {@link RECOVERY_GROUPS_MAX} groups, even in UTF-16. */
 export const RECOVERY_FILE_BYTES_MAX = 4 * 1024 * 1024;
 export const RECOVERY_GROUPS_MAX = 500;
 export const RECOVERY_FILE_NAME = 'Lockstep recovery.txt';
 
-/** A group that a recovery file cannot open. `alone`: nobody else has it, or can be reached. */
+/**
+ * A group that a recovery file cannot restore. `alone`: no other reachable device could admit the restored one and send
+ * it the history. `too-old`: the apps of these `members` don't support linked devices.
+ */
 export type UncoveredGroup = { readonly name: string } & (
   | { readonly why: 'alone' }
   | { readonly why: 'too-old'; readonly members: readonly string[] }
 );
 
 export interface RecoveryView {
-  /** The file that this device has made or was restored from; null if there is none, or it opens nothing any more. */
+  /**
+   * The recovery file that this device has made or was restored from, with the names of the groups that it `opens`.
+   * Null if there is none, or if it no longer opens any.
+   */
   readonly file: { readonly madeAt: number; readonly opens: readonly string[] } | null;
   /** The names of the groups that a new file would open. */
   readonly coverable: readonly string[];

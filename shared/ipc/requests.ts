@@ -124,7 +124,7 @@ export const GROUP_REQUESTS = {
     },
     done,
   ),
-  /** Sets how far invites must reach, and reopens the group if its network settings fall short. */
+  /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
   setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
   dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
@@ -178,7 +178,7 @@ const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 
 /** The recovery file; handled by main/peer/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
-  /** Brings `AppView.recovery` up to date. */
+  /** Recomputes `AppView.recovery`. */
   checkRecovery: ask({}, done),
   makeRecoveryFile: ask({}, outcome<NewRecoveryFile>),
   /** If the user has saved the new recovery file, revokes all others; otherwise revokes the new one. */
@@ -203,11 +203,14 @@ export const DEVICE_REQUESTS = {
   offerDeviceLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
   /** Confirms the device that shows this number, which then gets the user's groups. */
   confirmDevice: ask({ number: line }, done),
-  /** Asks the user whether a link is from a device of their own. Contacts nobody. */
+  /**
+   * Opens a pairing link or device links, and asks the user to confirm that they come from a device of their own. Makes
+   * no connection.
+   */
   openDeviceLink: ask({ link }, formOutcome<null>),
   /** Accepts the link that `openDeviceLink` has shown, and names this device. */
   acceptDeviceLink: ask({ name: line }, done),
-  /** Cancels or dismisses the link that is under way, on either device. */
+  /** Cancels the linking in progress, or dismisses its result, on either device. */
   endDeviceLink: ask({}, done),
   /** Gives the user's other devices the groups that this one had before it was linked. */
   shareGroups: ask({}, done),
@@ -232,20 +235,24 @@ export const LISTING_REQUESTS = {
 /** A group's mailbox; handled by main/peer/groups/mailbox/group-mailbox.ts. */
 export const MAILBOX_REQUESTS = {
   /**
-   * Probes relays, and makes those that pass the group's, which switches the mailbox on. `own`: addresses as the user
-   * typed them, all of which must pass; null for the app's candidates. Admins only. Takes several seconds.
+   * Probes relays, and sets those that pass as the group's relays, which switches the mailbox on. `own`: addresses as
+   * the user typed them, all of which must pass; null for the app's default candidates. Admins only. Takes several
+   * seconds.
    */
   chooseRelays: inGroup({ own: v.nullable(line) }, outcome<null>),
   /** Switches the mailbox off for all members, and withdraws its file servers. Admins only. */
   switchMailboxOff: inGroup({}, outcome<null>),
-  /** Probes and names the group's file servers: those in `own`, or else the app's. Admins only, while the mailbox is on. */
+  /**
+   * Probes file servers and sets them as the group's: the addresses in `own`, or for null the app's default candidates.
+   * Admins only, while the mailbox is on.
+   */
   chooseFileServers: inGroup({ own: v.nullable(line) }, outcome<null>),
   /** Records that the group uses no file servers, which also declines their offer. Admins only. */
   switchFileServersOff: inGroup({}, outcome<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
   stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
   dismissMailboxOffer: inGroup({}, done),
-  /** Tests whether the group's relays keep what they are given. Also works while joining. */
+  /** Tests whether the group's relays store and return an event. Also works while joining. */
   probeRelays: inGroup({}, orNone<RelayProbe>),
 };
 

@@ -19,7 +19,7 @@ export const TEXT_LENGTH_MAX = 256 * 1024;
 /** Longest one-line value: names, hosts, keys, folders. */
 export const LINE_LENGTH_MAX = 4096;
 
-/** Longest invite, link or copied text; an invite lists a group's addresses. */
+/** Longest URL, or text with an invite link; an invite link lists a group's addresses. */
 const LINK_LENGTH_MAX = 64 * 1024;
 
 export const line = v.pipe(v.string(), v.maxLength(LINE_LENGTH_MAX));

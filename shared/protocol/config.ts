@@ -8,7 +8,10 @@ import type { PeerId } from './types.ts';
 
 /** Timing and sizes of one replica. Peers of one group may differ in timing. */
 export interface ProtocolConfig {
-  /** Milliseconds between heartbeats to the leader, from it, and to ids above it. */
+  /**
+   * Heartbeat interval at the full rate, milliseconds. Even a large group uses it to and from the leader, and towards
+   * peers with a higher id than the leader's.
+   */
   readonly heartbeatMs: number;
   /** Factor by which heartbeats slow down in an idle group, and between followers of a large group. */
   readonly quietFactor: number;
@@ -44,7 +47,7 @@ export interface ProtocolConfig {
    * notice and remove it.
    */
   readonly newcomerMs: number;
-  /** The founder's id if the user chooses none. In such a group the ids express no intended leader (E17). */
+  /** The founder's id if the user chooses none. The app then draws all ids, so none expresses who should lead (E17). */
   readonly appFounderId: PeerId;
   /**
    * A new voter does not displace a leader for this long, milliseconds (E17). Null: `newcomerMs` in a group founded by
@@ -57,8 +60,8 @@ export interface ProtocolConfig {
   readonly evictAfterMs: number;
   readonly evictMaxMs: number;
   /**
-   * After a long absence a peer may know none of the present peers, although they have the history that it missed. If
-   * it reaches only unknown peers for this long, it trusts them, milliseconds.
+   * A peer that reaches only strangers for this long trusts them, milliseconds. After a long absence it may know none
+   * of the current voters, although they have the history that it missed.
    */
   readonly aloneMs: number;
   /** How long a process that has just started waits for the outcome of its first dials, milliseconds (E21). */

@@ -1,7 +1,7 @@
 /**
  * Checks the invariants of a single replica (listed in README.md), on one state and on the transition between two
  * states. The checks return a description of the first violation, never throw and have no side effects. The simulator
- * checks the guarantees that span replicas (G1 … G7).
+ * checks the guarantees that span replicas (G1 … G8).
  */
 import { describeEntry, describeEpoch, describePosition, shortId } from './describe.ts';
 import type { Inspection } from './ready.ts';

@@ -65,7 +65,7 @@ export class Log {
     return this.#bytes;
   }
 
-  /** Voter sets in log order, the newest last; empty only before the first one that applies. */
+  /** The newest few voter sets in log order. Empty until the log has one; those from before a fork do not count (E16). */
   get voterSets(): readonly VoterSet[] {
     return this.#lists;
   }

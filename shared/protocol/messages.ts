@@ -36,9 +36,9 @@ export interface Heartbeat {
   readonly leader: PeerId | null;
   /** The sender is the established leader or follows it directly; false for an indirect follower. */
   readonly established: boolean;
-  /** Epoch of the established leader last led or followed. */
+  /** The last epoch in which the sender was, or followed, an established leader. */
   readonly epoch: Epoch;
-  /** Run of the provisional leader that is led or followed; null otherwise. */
+  /** The provisional run that the sender leads or follows; null if there is none. */
   readonly run: ProvisionalRun | null;
   readonly last: Position;
   readonly commitIndex: Seq;
@@ -54,7 +54,7 @@ export interface Heartbeat {
   readonly leaving: boolean;
   /** Sender's monotonic clock, milliseconds, for the round trip. */
   readonly stamp: number;
-  /** When the receiver may expect the next one, milliseconds. */
+  /** The sender's current heartbeat interval towards the receiver, milliseconds. */
   readonly intervalMs: number;
   /** The receiver's last stamp and how long it was held before this frame; null before the first. */
   readonly echo: { readonly stamp: number; readonly heldMs: number } | null;
@@ -150,7 +150,7 @@ export interface Accept {
   readonly commitIndex: Seq;
 }
 
-/** Everything up to `seq` is on disk here and known to equal the leader's log in this epoch. */
+/** The sender has persisted everything up to `seq`, and knows that it equals the leader's log in this epoch. */
 export interface Ack {
   readonly kind: 'ack';
   readonly epoch: Epoch;

@@ -29,14 +29,14 @@ export class PeerState {
   heartbeat: Heartbeat | null = null;
   heartbeatAt = 0;
   nextHeartbeatAt = 0;
-  /** This peer's provisional run whose messages were offered on the current connection. */
+  /** The local provisional run whose messages have been offered to the peer on the current connection. */
   offered: ProvisionalRun | null = null;
   rttMs: number | null = null;
   /** Leader only: the peer's match index at the previous heartbeat. */
   matchedBefore = 0;
   /** Highest commit index that the peer has reported. */
   commitIndex: Seq = 0;
-  /** A non-voter's own token bucket, used when the shared one is empty; null until first needed. */
+  /** A stranger's own token bucket, used when the shared one is empty; null until first needed. */
   allowance: TokenBucket | null = null;
   detector: FailureDetector;
   readonly #config: ProtocolConfig;

@@ -1,6 +1,6 @@
 /**
- * The part of a read receipt that covers messages without a sequence number. It ends a presence frame or a letter, where
- * older apps don't look.
+ * The part of a read receipt that covers messages without a sequence number. It is appended to a presence frame or a
+ * letter, because older apps ignore trailing bytes.
  *
  *     count 1 · [author 4 · message 16]
  */
@@ -11,7 +11,7 @@ import type { ByteWriter } from './wire/byte-writer.ts';
 const AUTHORS_MAX = 64;
 const MARK_BYTES = 20;
 
-/** For each author, named by the beginning of their key, the newest message that the user has read. */
+/** For each author, identified by the first four bytes of their key, the newest pending message that the user has read. */
 export type PendingReads = readonly { readonly author: number; readonly last: MessageId }[];
 
 function prefixOf(author: PersonKey): number {

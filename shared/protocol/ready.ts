@@ -137,6 +137,7 @@ export type WriteOp =
       readonly at: 'front' | 'back';
     }
   | { readonly kind: 'promise'; readonly epoch: Epoch }
+  /** Stores the commit index. */
   | { readonly kind: 'mark'; readonly seq: Seq }
   /** The id of the local user's latest message. */
   | { readonly kind: 'last-own'; readonly id: MessageId }
@@ -253,7 +254,7 @@ export interface ReplicaStart {
   readonly durable: DurableState;
   /** This peer never asks for a vote, and hands over the one that it has as a founder (L1, L7). */
   readonly isLearner?: boolean;
-  /** This peer is no quorum by itself until the mail `read` arrives (M7). */
+  /** This peer is not a quorum by itself until the host reports its first read of the mailbox, with the mail `read` (M7). */
   readonly awaitsMail?: boolean;
   /** The order in which a new leader takes its pending messages: a permutation that keeps author order (M9). */
   readonly orderBacklog?: (messages: readonly Message[]) => readonly Message[];

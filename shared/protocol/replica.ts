@@ -186,13 +186,13 @@ export class Replica {
     return refusalOf(this.#state, peer);
   }
 
-  /** True if the sender is entitled to this message. If not, the host need not examine it further. */
+  /** False if the core would ignore this frame because its sender is untrusted (V8); the host then need not verify it. */
   acceptsFrom(from: PeerId, message: ProtocolMessage): boolean {
     const peer = this.#state.peers.get(from);
     return peer === undefined || isAllowedUntrusted(message) || isTrustedPeer(this.#state, peer);
   }
 
-  /** True if this key's checkpoints are believed. With an empty log, true for every key that is not former. */
+  /** True if this key's checkpoints are trusted (M3). With an empty log, true for every key but those of former members. */
   trustsCheckpointBy(key: PeerKey): boolean {
     return trustsCheckpointBy(this.#state, key);
   }

@@ -100,7 +100,7 @@ export class ReplicaState {
   // transitions.ts: this peer's role and its election attempt.
   readonly role: RoleState = { kind: 'leaderless' };
   readonly attempt: ElectionAttempt | null = null;
-  /** Epoch of the established leader last led or followed. */
+  /** The last epoch in which this peer was, or followed, an established leader. */
   readonly epoch: Epoch;
   /** Number of provisional runs that this process has led. */
   readonly runs: number = 0;
@@ -269,7 +269,10 @@ export function needsAnotherVoter(s: ReplicaState): boolean {
   return s.isStale || s.mail.isAwaited || isBehindCheckpoint(s);
 }
 
-/** A checkpoint of a signer that is still a member lies beyond the commit index, and was not in the log. */
+/**
+ * True if mail has proved that this log lacks final entries: a current member has signed a checkpoint beyond the commit
+ * index, whose hash was not in the log (M6).
+ */
 export function isBehindCheckpoint({ mail, membership, commitIndex }: ReplicaState): boolean {
   for (const [by, seq] of mail.ahead) {
     if (seq > commitIndex && !membership.former.has(by)) return true;
@@ -324,7 +327,7 @@ export function isHandingOver(s: ReplicaState): boolean {
   });
 }
 
-/** This peer wants neither the lead nor its vote: it is leaving, or handing over. */
+/** This peer is giving up its leadership and its vote: it is leaving, or is a learner that hands over (L7). */
 export function isStandingDown(s: ReplicaState): boolean {
   return s.membership.leaving || isHandingOver(s);
 }

@@ -128,7 +128,7 @@ export function isPlausibleEpoch(
   return isReachableEpoch(s, epoch);
 }
 
-/** True if a trusted peer may name this epoch by now. */
+/** True if this epoch number is within the limit for trusted peers, which grows with the wall clock. */
 export function isReachableEpoch(s: ReplicaState, { number }: Epoch): boolean {
   return number <= EPOCHS_MAX || number <= EPOCHS_MAX + wallNow(s) - YEAR_2026;
 }

@@ -49,11 +49,11 @@ export interface Member {
 /** What an author submits: the fields of an entry that do not depend on its log position. */
 export interface Message {
   readonly id: MessageId;
-  /** The author's public key. Unlike a key, an id may turn out to belong to another peer. */
+  /** The author's public key. A peer id would not do, because two joining peers may pick the same one. */
   readonly author: PeerKey;
   /** The author's previous message; null for its first. Carries the author's order (G5). */
   readonly after: MessageId | null;
-  /** The author's wall clock, milliseconds since 1970. */
+  /** The author's timestamp, milliseconds since 1970. The protocol never orders by it. */
   readonly sentAt: number;
   /** The payload, at most BODY_BYTES_MAX bytes; opaque to the protocol (see shared/record). */
   readonly body: Uint8Array;
@@ -70,7 +70,7 @@ export interface Entry extends Message {
   readonly seq: Seq;
   readonly epoch: Epoch;
   readonly kind: EntryKind;
-  /** Chain hash: H(previous hash, canonical encoding of the rest); see codec.ts. */
+  /** Chain hash: H(previous hash, canonical encoding of the rest); see wire/entry-codec.ts. */
   readonly hash: Uint8Array;
 }
 
@@ -85,8 +85,8 @@ export type UnhashedEntry = Omit<Entry, 'hash'>;
 
 /**
  * Computes the chain hash of an entry that follows hash `previous`. Pure; collision-resistant in production (SHA-256 of
- * the canonical encoding, codec.ts) and cheaper in the simulator. `into` is an optional output buffer for a hash that
- * the caller does not retain.
+ * the canonical encoding, wire/entry-codec.ts) and cheaper in the simulator. `into` is an optional output buffer for a
+ * hash that the caller does not retain.
  */
 export type ChainHash = (
   previous: Uint8Array,

@@ -4,7 +4,10 @@ import type { Message } from '../protocol/types.ts';
 import { type Payload, payloadOf } from './payload.ts';
 import { INVITE, isControlRecord } from './record.ts';
 
-/** A peer that is catching up gets the whole log soon. A peer admitted by mail may have only its welcome for a long time. */
+/**
+ * What the records are selected for. A `welcome` needs more of them: a peer admitted by mail may have nothing else for
+ * a long time, whereas a peer in `catch-up` soon gets the whole log.
+ */
 export type ContextUse = 'catch-up' | 'welcome';
 
 const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> = {
@@ -45,7 +48,7 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
   void: null,
 };
 
-/** A later record with the same slot replaces an earlier one. Null for a record that is left out. */
+/** The record's deduplication key: a later record with the same key replaces an earlier one. Null if the record is not needed. */
 export function contextSlotOf(record: Message, use: ContextUse): string | null {
   // Ordinary invites are skipped. Device invites are kept: validating a recovery admission needs the invite's record once its maker
   // is retired.

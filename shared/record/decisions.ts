@@ -20,7 +20,7 @@ export interface Decisions {
   readonly members: ReadonlyMap<PersonKey, readonly [from: Seq, until: Seq]>;
   /** The devices that were linked or retired. Every other key is a person of its own. */
   readonly devices: ReadonlyMap<PeerKey, DeviceSpan>;
-  /** The seqs of departures whose person has stayed, on another device. */
+  /** The seqs of departure records whose author is not the last device of its person, who therefore stays a member. */
   readonly stayed: ReadonlySet<Seq>;
 }
 

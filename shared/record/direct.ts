@@ -15,7 +15,7 @@ import { ALIAS, decodeRecord, SIGNATURE_BYTES } from './record.ts';
 const GROUP_ID_BYTES = 16;
 export const ALIAS_TAG_BYTES = 16;
 export const ALIAS_BYTES = ALIAS_TAG_BYTES + SIGNATURE_BYTES;
-/** Aliases that a chat keeps of each device; far more than anybody has groups. */
+/** Limit on the aliases that a chat stores per device; far above the number of groups that a user has. */
 export const ALIASES_MAX = 512;
 
 /** The content of the record that turns a group into a direct chat. */

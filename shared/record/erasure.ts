@@ -45,7 +45,8 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   if (!isThere || isControlRecord(message.body) || isErased(message.body)) return null;
   const w = new ByteWriter();
   w.bytes(chainedPart(sha256, message.body));
-  // Another device's deletion may be its first record. It never follows the message, whose id therefore stands for none.
+  // A deletion by another device may be that device's first record, with a null `after`. The deleted message's id
+  // encodes that null: it has another author, so it can never be the real `after`.
   w.uuid(after ?? message.id);
   w.u53(sentAt);
   w.bytes(body);

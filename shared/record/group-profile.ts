@@ -17,7 +17,7 @@ type Persons = Pick<
 
 /** A name set by a control record. */
 interface Naming {
-  /** The device that names its person, or null for the group's name. */
+  /** The device that has announced its person's name; null if this is the group's name. */
   readonly whom: PeerKey | null;
   readonly name: string;
   /** The record that set the name. */

@@ -1,6 +1,6 @@
 /**
- * A hybrid logical clock for `sentAt`. A record names only its author's predecessor, so its time is what puts an answer behind the
- * question in a backlog.
+ * A hybrid logical clock for `sentAt`. A record refers only to its author's previous record, so among pending messages
+ * of different authors only the timestamp sorts a reply after the message that prompted it.
  */
 import { ADMISSION, REMOVAL, RETIREMENT, REVOCATION } from './record.ts';
 

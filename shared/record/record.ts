@@ -115,13 +115,16 @@ export const DIRECT = 92;
 export const ALIAS = 93;
 /** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
 export const GROUP_INFO = 94;
-/** An admin's change to the group info, which also counts where changes are restricted to admins. */
+/** Like {@link GROUP_INFO}, by an admin. It takes effect even if the group info is restricted to admins. */
 export const ADMIN_GROUP_INFO = 95;
 /** Sets or removes the author's picture. */
 export const MEMBER_PICTURE = 96;
 /** An admin names the group's file servers (file-servers.ts). */
 export const FILE_SERVERS = 97;
-/** Names the sealed blob with a message's file. It outlives the message, and so tells its author what to delete on the servers. */
+/**
+ * Names the sealed blob that holds a message's file. The record remains after the message is deleted, so the author can
+ * still tell what to delete on the file servers.
+ */
 export const BLOB_POINTER = 98;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
@@ -179,7 +182,10 @@ export interface RecordContext {
   readonly author: PeerKey;
   /** The id of the author's previous record. */
   readonly after: MessageId | null;
-  /** The author's wall clock, milliseconds since 1970. */
+  /**
+   * The author's timestamp, milliseconds since 1970: from its hybrid clock (hybrid-clock.ts), or from its wall clock
+   * for the types of `keepsWallTime` and for records that the peer writes on its own.
+   */
   readonly sentAt: number;
 }
 

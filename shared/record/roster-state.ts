@@ -68,7 +68,7 @@ export class RosterState {
   ranks: Admins;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
-  /** The group was founded as a direct chat, and admits no second person before its terms. */
+  /** The group was founded as a direct chat, so it admits no second person until its DIRECT record is applied. */
   readonly isChat: boolean;
   /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
   readonly removed: Map<PeerKey, Message>;
@@ -157,7 +157,7 @@ export class RosterState {
     const terms = content === undefined ? null : decodeDirectTerms(content);
     if (terms === null) return;
     this.direct = terms;
-    // Without the forks, which would make interim admins.
+    // A direct chat has no admins. The fork history is left empty, because a fork would create an interim admin.
     this.ranks = new Admins(new ForkHistory([]), [], (device) => this.personOf(device));
     this.#admins = null;
   }
@@ -231,7 +231,10 @@ export class RosterState {
     return this.ranks.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
   }
 
-  /** Also revokes the device link that admitted the device, and its invites except recorded recovery invites. */
+  /**
+   * Retires a device. Also revokes the device link that admitted it, and the invites that it has made, except recovery
+   * invites whose record is in the log.
+   */
   #retire(by: Message, device: PeerKey, seq: Seq): void {
     if (!this.mayRetire(by.author, device, seq)) return;
     this.removed.set(device, by);

@@ -353,7 +353,8 @@ export class Roster {
 
   /**
    * The records that revoked an invite or removed its maker, preceded by the appointments that made their authors
-   * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder. Empty if neither has happened.
+   * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder.
+   * Empty if the invite is not revoked and its maker is not removed.
    */
   recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, proofs } = this.#current;

@@ -78,8 +78,8 @@ export function contentAfterChanges(
   if (current.list)
     current = { ...current, list: listAfter(current.list, author, changes.filter(isListStep)) };
   const { linkPreview, reactions: _, ...text } = current;
-  const isThere = linkPreview !== undefined && hasAddress(text.text, linkPreview.address);
-  const others = isThere ? { ...text, linkPreview } : text;
+  const isUrlInText = linkPreview !== undefined && hasAddress(text.text, linkPreview.address);
+  const others = isUrlInText ? { ...text, linkPreview } : text;
   if (reactions.size === 0) return others;
   return { ...others, reactions: Array.from(reactions, ([emoji, by]) => ({ emoji, by: [...by] })) };
 }
@@ -219,7 +219,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         changes.set(payload.message, ofMessage);
         break;
       }
-      // The group's state already reflects these. Any row of theirs appears once they are final.
+      // The group's state already reflects these records while they are pending. Those that have a row get it once they
+      // are final.
       case 'group-info':
       case 'member-picture':
       case 'group-name':

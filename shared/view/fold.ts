@@ -31,7 +31,7 @@ export interface ViewState {
   readonly people: Readonly<Record<PersonKey, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
-  /** The topics of messages that have not been folded yet. */
+  /** Filings whose message has not been folded yet, by the device that wrote them. */
   readonly filings: Readonly<Filings>;
 }
 

@@ -2,7 +2,10 @@
 import { orderDecodedBacklog } from '../mailbox/backlog-order.ts';
 import type { PeerStatus, PeerKey, PendingMessage } from '../model.ts';
 
-/** `backlog` is the order of backlog-order.ts. It needs the user, whose messages bound the times of those before them. */
+/**
+ * `position` sorts by provisional position. `backlog` is the order of shared/mailbox/backlog-order.ts, which needs
+ * `self`: a message with a timestamp far in the future still sorts before the user's next own message.
+ */
 export type PendingOrder =
   | { readonly kind: 'position' }
   | { readonly kind: 'backlog'; readonly self: PeerKey };
@@ -15,8 +18,9 @@ export function pendingOrderOf(status: Pick<PeerStatus, 'key' | 'mailbox'> | nul
 }
 
 /**
- * `messages` are in arrival order, or are an earlier result with the new arrivals behind it. By position, detached messages come
- * first, since they are final elsewhere, and those without a position last.
+ * Sorts pending messages for display. `messages` must be in arrival order, or be an earlier result with the new
+ * arrivals appended. In `position` order, detached messages come first, since they are final elsewhere, and messages
+ * without a position come last.
  */
 export function orderPending(
   messages: readonly PendingMessage[],

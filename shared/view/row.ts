@@ -22,7 +22,10 @@ interface RowBase {
   readonly id: MessageId;
   /** For a join row, the member who admitted the new ones. */
   readonly author: PersonKey;
-  /** The author's wall clock, milliseconds since 1970. */
+  /**
+   * The record's timestamp, usually from the author's hybrid clock; milliseconds since 1970. A new row's is corrected
+   * for the author's clock skew (written-at.ts).
+   */
   readonly sentAt: number;
   /** When the message reached this computer, if that was long after it was written. */
   readonly arrivedAt?: number;

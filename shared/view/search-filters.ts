@@ -16,7 +16,7 @@ import {
 export type AnyTextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
 
 /** Queries such as `#1042` or a date jump to a single final row. */
-const POINT = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
+const JUMP_QUERY = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
 /** Tests everything but the query's terms. Null for a query that is empty or a jump. `startOf` gives a day's local midnight. */
 export function searchFilterOf(
@@ -26,7 +26,7 @@ export function searchFilterOf(
   startOf: (day: string) => number,
 ): ((row: AnyTextRow) => boolean) | null {
   const wanted = parseSearch(query);
-  if (isEmptySearch(wanted) || POINT.test(query)) return null;
+  if (isEmptySearch(wanted) || JUMP_QUERY.test(query)) return null;
   const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, known);
   return (row) =>

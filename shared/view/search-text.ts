@@ -41,9 +41,9 @@ export interface SearchTerm {
 }
 
 /** `name:"several words"`, `name:word`, `"several words"` or `word`; the closing quote may still be missing. */
-const PART = /(?:(from|von|in|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
+const QUERY_TOKEN = /(?:(from|von|in|has|hat|before|vor|after|ab):)?(?:"([^"]*)("?)|(\S+))/giu;
 /** Filter names in English and German. */
-const MEANINGS: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'after'>> = {
+const FILTER_NAMES: Readonly<Record<string, 'from' | 'in' | 'has' | 'before' | 'after'>> = {
   from: 'from',
   in: 'in',
   has: 'has',
@@ -133,16 +133,16 @@ export function parseSearch(query: string): ParsedSearch {
   let hasLink = false;
   for (const [, by = '', quoted, closed, word = ''] of query
     .slice(0, QUERY_LENGTH_MAX)
-    .matchAll(PART)) {
+    .matchAll(QUERY_TOKEN)) {
     const text = (quoted ?? word).trim();
-    const meaning = MEANINGS[by.toLowerCase()];
+    const filterName = FILTER_NAMES[by.toLowerCase()];
     if (wordsIn(text).length === 0) continue;
-    if (meaning === undefined) words.push({ text, isExact: closed === '"' });
-    else if (meaning === 'from') from.push(text);
-    else if (meaning === 'in') topics.push(text);
-    else if (meaning === 'has' && text.toLowerCase() === 'link') hasLink = true;
-    else if (meaning === 'has') has.push(...kindsNamed(text));
-    else if (DAY.test(text)) days.set(meaning, text);
+    if (filterName === undefined) words.push({ text, isExact: closed === '"' });
+    else if (filterName === 'from') from.push(text);
+    else if (filterName === 'in') topics.push(text);
+    else if (filterName === 'has' && text.toLowerCase() === 'link') hasLink = true;
+    else if (filterName === 'has') has.push(...kindsNamed(text));
+    else if (DAY.test(text)) days.set(filterName, text);
   }
   return {
     words,
@@ -196,16 +196,16 @@ export function normalizeForSearch(text: string): string {
 }
 
 /** Minimum length for a substring match; shorter terms match only as prefixes. */
-const PART_LETTERS = 3;
+const SUBSTRING_LETTERS_MIN = 3;
 
 /** The substring that a term may match anywhere in a word; null if it gets no substring match. */
 export function substringOfTerm({ isExact, text }: SearchTerm): string | null {
   const [word, ...others] = wordsIn(text);
   if (isExact || word === undefined || others.length > 0) return null;
-  return Array.from(word.plain).length < PART_LETTERS ? null : word.plain;
+  return Array.from(word.plain).length < SUBSTRING_LETTERS_MIN ? null : word.plain;
 }
 
-interface FoundIn {
+interface Matches {
   /** The matched ranges, ascending. */
   readonly marks: readonly HighlightRange[];
   /** Every term matched. */
@@ -220,14 +220,14 @@ interface Phrase {
 }
 
 /** Matches all terms in one pass, since the text may be long and the terms many. */
-export function matchSearchTerms(text: string, { words }: Pick<ParsedSearch, 'words'>): FoundIn {
-  const there = wordsIn(text);
+export function matchSearchTerms(text: string, { words }: Pick<ParsedSearch, 'words'>): Matches {
+  const tokens = wordsIn(text);
   const wanted = words.map(phraseOf);
   const missing = new Set(wanted);
   const marks: HighlightRange[] = [];
-  for (let first = 0; first < there.length; first++) {
+  for (let first = 0; first < tokens.length; first++) {
     for (const phrase of wanted) {
-      const mark = markOf(text, there, first, phrase);
+      const mark = matchAt(text, tokens, first, phrase);
       if (mark === null) continue;
       missing.delete(phrase);
       marks.push(mark);
@@ -254,33 +254,33 @@ function withoutOverlaps(marks: readonly HighlightRange[]): readonly HighlightRa
 }
 
 /** The range of a phrase that starts in token `first`; null if it does not match there. */
-function markOf(
+function matchAt(
   text: string,
-  there: readonly Word[],
+  tokens: readonly Word[],
   first: number,
   { isExact, part, words }: Phrase,
 ): HighlightRange | null {
-  const word = there[first] as Word;
+  const word = tokens[first] as Word;
   if (part !== null) {
     const from = word.plain.indexOf(part);
-    return from === -1 ? null : markIn(text, word, from, from + part.length);
+    return from === -1 ? null : rangeIn(text, word, from, from + part.length);
   }
   const last = words.length - 1;
   for (let i = 0; i <= last; i++) {
-    const plain = there[first + i]?.plain ?? '';
+    const plain = tokens[first + i]?.plain ?? '';
     const wanted = words[i] as string;
     if (isExact || i < last ? plain !== wanted : !plain.startsWith(wanted)) return null;
   }
-  const end = there[first + last];
+  const end = tokens[first + last];
   if (end === undefined) return null;
-  return [word.at[0], markIn(text, end, 0, (words[last] as string).length)[1]];
+  return [word.at[0], rangeIn(text, end, 0, (words[last] as string).length)[1]];
 }
 
 /** One letter with its combining marks. */
 const WITH_MARKS = /\P{M}[\p{M}\p{Cf}]*/gu;
 
 /** Maps a range of a normalised token back to the text. A letter that was folded to two is included whole. */
-function markIn(
+function rangeIn(
   text: string,
   { at: [start, end], plain }: Word,
   from: number,
@@ -302,8 +302,10 @@ function markIn(
 /** Whether a name matches the typed text, by the same rules as a message. */
 export function nameMatches(name: string, query: string): boolean {
   const phrase = phraseOf({ text: query, isExact: false });
-  const there = wordsIn(name);
-  return phrase.words.length === 0 || there.some((_, i) => markOf(name, there, i, phrase) !== null);
+  const tokens = wordsIn(name);
+  return (
+    phrase.words.length === 0 || tokens.some((_, i) => matchAt(name, tokens, i, phrase) !== null)
+  );
 }
 
 function wordsIn(text: string): readonly Word[] {

@@ -13,7 +13,7 @@ export interface Clocks {
 export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 
 /** Clock samples are delayed in transit, so a corrected time may be late by up to this much, milliseconds. */
-const UNSURE_MS = 60_000;
+const SKEW_ERROR_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */
 export function writtenAt(
@@ -23,6 +23,7 @@ export function writtenAt(
   const offset = ahead[device];
   if (offset === undefined) return sentAt;
   const at = sentAt - offset;
-  // A result in the future means that the author's clock was adjusted after the offset was measured, or has followed a faster one.
-  return at > now + UNSURE_MS ? Math.min(sentAt, now) : at;
+  // A result in the future means that the offset is outdated: the author's wall clock was adjusted after the
+  // measurement, or the author's hybrid clock has advanced to a faster peer's time.
+  return at > now + SKEW_ERROR_MS ? Math.min(sentAt, now) : at;
 }

@@ -17,16 +17,16 @@ export function fieldsOf(name: RequestName): Readonly<Record<string, v.GenericSc
 
 /** Valid arguments. `preferred` has values by field name, which are used where they are valid. */
 export function validArgs(name: RequestName, preferred: AnyArgs = {}): AnyArgs {
-  return rightFields(fieldsOf(name), preferred);
+  return validFields(fieldsOf(name), preferred);
 }
 
-function rightFields(
+function validFields(
   schemas: Readonly<Record<string, v.GenericSchema>>,
   preferred: AnyArgs,
 ): AnyArgs {
   const fields = Object.entries(schemas).map(([field, schema]) => {
     const choices = 'options' in schema ? (schema.options as readonly unknown[]) : [];
-    const inner = 'entries' in schema ? [rightFields(schema.entries as never, preferred)] : [];
+    const inner = 'entries' in schema ? [validFields(schema.entries as never, preferred)] : [];
     const bytes = new Uint8Array(9);
     const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, bytes, [], null];
     const values = [preferred[field], ...choices, ...inner, ...simple];

@@ -52,7 +52,7 @@ export function scheduleCampaign(s: ReplicaState, above: number): void {
   candidacy.above = above;
 }
 
-/** Schedules this peer after all electable peers, unless it is scheduled already. */
+/** Schedules a non-voter's campaign for when the voters have had time to elect a leader, unless one is scheduled already. */
 export function scheduleCampaignLast(s: ReplicaState): void {
   const candidacy = s.candidacy as Candidacy;
   candidacy.campaignAt ??= Math.max(s.now, candidacy.waitUntil) + s.config.prepareMs;

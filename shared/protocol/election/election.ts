@@ -95,7 +95,8 @@ export function campaignReason(s: ReplicaState): CampaignReason | null {
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':
-      // A peer that still dials tries once, and again only when it has reached enough peers to matter.
+      // While its first dials are outstanding (E21), a peer campaigns once, and again only when it hears a quorum or
+      // learns of an established leader.
       if (s.candidacy.round > 0 && isDialling(s) && !mayReunite(s)) return null;
       return yields(s) ? null : 'no-leader';
     case 'leading':
@@ -347,8 +348,8 @@ function isFarBehind(s: ReplicaState, { owner, best }: VoteCount): boolean {
 /** Follows the leader named in a refusal, through the peer that refused. */
 function onRefused(s: ReplicaState, { leader, by }: { leader: PeerId; by: PeerId }): void {
   if (s.role.kind === 'following') {
-    // This peer has a leader to submit to, so it backs off. If that leader is leaving, though, the other peers are
-    // about to learn so and will stop refusing.
+    // This peer already follows a leader, so it backs off. If that leader is leaving, it waits only briefly: the other
+    // peers are about to learn of that, and will stop refusing.
     if (s.peers.get(leader)?.leaving === true) waitForPropagation(s);
     else backOff(s);
     // The other peers may keep this leader for an hour (E17), and each attempt wakes an idle group.

@@ -15,7 +15,7 @@ export function hearsOfEstablished(s: ReplicaState, limit = Infinity): boolean {
   return ledElsewhere(s).some(({ leader }) => leader < limit);
 }
 
-/** Connected peers that follow, or are, another established leader than this one, each with that leader. */
+/** The connected peers that are, or directly follow, an established leader other than this peer; each with that leader. */
 function ledElsewhere(
   s: ReplicaState,
 ): readonly { readonly id: PeerId; readonly leader: PeerId }[] {

@@ -71,7 +71,10 @@ function intervalTo(s: ReplicaState, peer: PeerState): number {
   return isGroupIdle(s) || isFarFrom(s, peer) ? heartbeatMs * s.config.quietFactor : heartbeatMs;
 }
 
-/** Both peers are followers in a large group, and the other one is below the leader. */
+/**
+ * True if the slower heartbeat rate applies: this peer is a follower in a large group, and the other peer's id is below
+ * the leader's.
+ */
 function isFarFrom(s: ReplicaState, { id }: PeerState): boolean {
   const size = newestVoterSet(s)?.voters.length ?? 0;
   return size >= s.config.largeGroup && s.role.kind === 'following' && id < s.role.leader;

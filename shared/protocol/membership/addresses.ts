@@ -14,8 +14,8 @@ import { isFinalLearner } from './learners.ts';
 const ADDRESSES_MAX = 256;
 
 /**
- * How many more non-voters can be stored. The limit exists because an invite holder can connect under any number of
- * keys.
+ * How many more non-voters can be stored: of those that this peer has `met` directly, or of those that it was only
+ * `told` of by ADDRESSES. The limit exists because an invite holder can connect under any number of keys.
  */
 export function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
@@ -28,8 +28,8 @@ export function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
 
 /**
  * The peers to dial, with their last known addresses. A voter does not dial non-voters: they dial in, and the holder of
- * an old invite could name any address. Former members outside the voter set are never dialled (E19).
- * Learners are dialled only by a learner that has no other company (L6).
+ * an old invite could name any address. Former members outside the voter set are never dialled (E19). Learners are
+ * dialled only by a learner that has no connection with a voter (L6).
  */
 export function addressesToDial(s: ReplicaState): readonly Member[] {
   const { former } = s.membership;

@@ -61,8 +61,8 @@ function mayGo(s: ReplicaState): boolean {
 }
 
 /**
- * A quorum of the voters that stay, or all of them that are connected, report their set as final (E23). Until a voter
- * knows that, it still counts by the previous set, whose quorum may be leaving.
+ * True if a quorum of the remaining voters, or each one that is connected, has reported the new voter set as final
+ * (E23). Until a voter knows that, it still needs a quorum of the previous set, whose voters may be leaving.
  */
 function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
   const knows = (voter: Member): boolean =>
@@ -70,7 +70,7 @@ function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
   return isQuorum(voters, knows) || voters.every((one) => knows(one) || !isVoterConnected(s, one));
 }
 
-/** Another peer holds this peer's pending messages, or there is no leader to take them. */
+/** True if the leader has ordered all pending messages of this peer, or if this peer follows no leader that could. */
 function hasHandedOver({ role, pending, ordering }: ReplicaState): boolean {
   if (role.kind === 'following') return pending.size === 0;
   if (role.kind !== 'following-provisionally') return true;

@@ -282,7 +282,7 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
   return sameMembers(next, old) ? null : next;
 }
 
-/** No voter has the id, or only an absent one that can be replaced. */
+/** True if no voter has this id, or only an absent voter that a joining peer can replace. */
 function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
   return voter === undefined || (!speaksFor(s, voter) && isAway(s, id));
@@ -352,8 +352,8 @@ function isPageHidden(s: ReplicaState, voters: readonly Member[]): boolean {
 }
 
 /**
- * The leader is leaving too, and knows of a joining peer only from this voter's heartbeats. With the voter it would
- * lose its reason to wait (E18).
+ * True if this leader is leaving too, and knows of a joining peer only from this voter's heartbeats. The voter must
+ * then stay in the set: once it had exited, the leader would no longer know that it has to wait (E18).
  */
 function bridgesNewcomer(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
@@ -371,7 +371,7 @@ export function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolea
   return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 
-/** No connected voter hears this voter, however briefly. */
+/** No connected voter hears this voter right now. Unlike `isAway`, this does not wait for the eviction timeout. */
 function isSilent(s: ReplicaState, id: PeerId): boolean {
   return s.membership.unheardSince.has(id);
 }
@@ -382,7 +382,7 @@ function isGone(s: ReplicaState, voter: Member): boolean {
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
 }
 
-/** The voter is a learner that hands over its vote, or is not there to do so (L7). */
+/** The voter is a learner that is handing over its vote, or that is disconnected (L7). */
 function hasResigned(s: ReplicaState, voter: Member): boolean {
   if (voter.id === s.self.id || !s.learners.has(voter.key)) return false;
   return !isVoterConnected(s, voter) || s.peers.get(voter.id)?.leaving === true;

@@ -44,7 +44,7 @@ interface IncomingFetch {
   readonly to: PeerId;
   readonly request: number;
   readonly after: Position;
-  /** As in the FETCH. */
+  /** The FETCH's `epoch`: a synchronising winner's, or null for a catch-up. */
   readonly epoch: Epoch | null;
   /** Last seq that may be served. */
   readonly limit: Seq;

@@ -100,8 +100,9 @@ export function followCommitIndex(s: ReplicaState, peer: PeerState, heartbeat: H
     return;
   }
   if (s.role.kind === 'leading') {
-    // Entries of its own epoch a leader commits by ACKs only. An earlier leader may have committed a smaller voter set,
-    // on which the voters that it dropped have exited: their ACKs will never come (E20).
+    // A leader commits entries of its own epoch only by ACKs, but adopts a peer's commit index for earlier ones. An
+    // earlier leader may have committed a smaller voter set, and the voters that it dropped have then exited: their
+    // ACKs will never come (E20).
     if (!equal || commitIndex >= s.role.leaderSeq) return;
     commitTo(s, commitIndex);
     advanceCommit(s, s.role);

@@ -64,7 +64,8 @@ export function onMail(s: ReplicaState, mail: Mail): void {
   }
   if (wasBlocked === needsAnotherVoter(s) || !isQuorumAlone(s)) return;
   noteStatusChange(s);
-  // The elections that this peer lost while it was blocked say nothing about the next one.
+  // This peer has just become a quorum by itself, so the backoff from the elections that it lost before no longer
+  // applies.
   if (wasBlocked && s.candidacy.winner === null) clearElectionDelay(s);
 }
 
@@ -117,7 +118,10 @@ function adoptRun(s: ReplicaState, { seq, hash }: Checkpoint, entries: readonly 
   adopt(s, { prev, entries: open, commitIndex: seq });
 }
 
-/** A rolled-back peer may have led one epoch twice. Log matching compares only epochs, and would keep its entries. */
+/**
+ * Truncates entries that have the epoch and seq of a final entry, but another hash. A rolled-back peer may have led one
+ * epoch twice, and log matching, which compares only epochs, would keep its entries.
+ */
 function dropReusedPositions(s: ReplicaState, final: readonly Entry[]): void {
   const first = final.find(({ seq, hash }) => !holds(s, seq, hash));
   const own = first === undefined ? undefined : s.log.at(first.seq);

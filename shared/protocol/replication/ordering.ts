@@ -1,6 +1,6 @@
 /**
  * Bookkeeping for ordering messages: positions in the provisional run, messages held until their author's previous
- * message arrives, outstanding disk lookups, and rate limits for non-voters. Only this file changes that state;
+ * message arrives, outstanding disk lookups, and rate limits for strangers. Only this file changes that state;
  * submission.ts decides what happens to a message.
  */
 import { TokenBucket } from '../../token-bucket.ts';
@@ -16,7 +16,7 @@ const HELD_MAX = 20_000;
 const HELD_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Token bucket shared by all non-voters: bytes per second, and burst size. Excess messages are dropped, and honest
+ * Token bucket shared by all strangers: bytes per second, and burst size. Excess messages are dropped, and honest
  * authors resubmit them. Without it, the holder of an old invite could delay all other messages.
  */
 const STRANGERS = { rate: 1024 * 1024, capacity: 2 * 1024 * 1024 };
@@ -43,7 +43,10 @@ export type IdLookup =
   | { readonly kind: 'offer'; readonly from: PeerId; readonly ids: readonly MessageId[] };
 
 export interface Ordering {
-  /** Position of each message that is not final in the current provisional run; in order at the run's leader. */
+  /**
+   * The position in the current provisional run of each message that is not final. At the run's leader, the map
+   * iterates in that order.
+   */
   readonly places: Map<MessageId, number>;
   /** Messages held until their predecessor arrives, by the predecessor's id. */
   readonly held: Map<MessageId, Submission[]>;
@@ -55,18 +58,18 @@ export interface Ordering {
   readonly lookups: Map<number, { since: Seq; readonly question: IdLookup }>;
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
   readonly reading: Map<number, PeerId>;
-  /** The token bucket shared by all non-voters. */
+  /** The token bucket shared by all strangers. Learners and former voters are exempt. */
   readonly strangers: TokenBucket;
   /** When the pending messages are next resubmitted to the leader. */
   resubmitAt: number;
 }
 
-/** Creates the token bucket shared by all non-voters. */
+/** Creates the token bucket shared by all strangers. */
 export function allowanceForStrangers(): TokenBucket {
   return new TokenBucket(STRANGERS, 0);
 }
 
-/** Charges a non-voter's messages to the rate limit; false if they exceed it. */
+/** Charges a stranger's messages to the rate limit; false if they exceed it. */
 export function takeNonVoterTokens(
   s: ReplicaState,
   peer: PeerState,

@@ -27,8 +27,9 @@ export function flushAccepts(s: ReplicaState, role: Leading): void {
 }
 
 /**
- * Entries are sent while the leader's disk still writes them, except the one by which a sole voter adds a second: only
- * that voter can roll it back (E14), so no peer may hold it unless that voter does (E22).
+ * The last seq that may be sent. Entries are replicated while the leader's own write is still in progress, except the
+ * entry by which a sole voter adds a second one. Only the sole voter can roll that entry back (E14), so it must persist
+ * the entry before any other peer gets it (E22).
  */
 function lastSendable(s: ReplicaState, role: Leading): Seq {
   const { guest } = s.membership;

@@ -43,7 +43,7 @@ import {
 const OFFER_IDS_MAX = 8_192;
 
 /**
- * Limit on the ids requested from one non-voter. The holder of an old invite could otherwise offer ids without end and
+ * Limit on the ids requested from one stranger. The holder of an old invite could otherwise offer ids without end and
  * deliver one only occasionally.
  */
 const STRANGERS_WANTED_MAX = 4_096;
@@ -444,8 +444,9 @@ export function onMailedMessages(s: ReplicaState, messages: readonly Message[]):
 }
 
 /**
- * Takes the new messages whose predecessors are held, and returns the other new ones. `stored` is the result of a disk
- * lookup; without one, a message whose predecessor is not in memory may be a duplicate, and is returned too.
+ * Orders or queues the new mailed messages whose predecessors this peer has, and returns the other new ones. `stored`
+ * is the result of a disk lookup; without one, a message whose predecessor is not in memory may be a duplicate, and is
+ * returned too.
  */
 function attachMailed(
   s: ReplicaState,

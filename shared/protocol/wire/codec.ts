@@ -1,9 +1,9 @@
 /**
  * Binary codec for the protocol messages. It is hand-written because that costs a fraction of a general format per
  * message, and gives each message exactly one encoding. The decoder treats input as untrusted: it rejects, with a
- * reason, anything that would not re-encode to the same bytes, never throws, and never allocates from an unchecked
- * length. Decoded messages do not alias the input, so a retained message does not pin a socket buffer; the fields of
- * one frame share blocks of at most 8 KiB.
+ * reason, anything that would not re-encode to the same bytes, except that it ignores trailing bytes. It never throws,
+ * and never allocates from an unchecked length. Decoded messages do not alias the input, so a retained message does not
+ * pin a socket buffer; the small fields of one frame share blocks of at most 8 KiB.
  *
  * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs and other
  * integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists prefixed by a count.
