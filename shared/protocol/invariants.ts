@@ -44,7 +44,7 @@ export function checkDelta(before: InvariantSnapshot, after: Inspection): string
     return `I2: the stored promise fell from ${describeEpoch(before.durablePromised)}`;
   }
   if (commitIndex < before.commitIndex)
-    return `I3: the mark fell from ${before.commitIndex} to ${commitIndex}`;
+    return `I3: the commit index fell from ${before.commitIndex} to ${commitIndex}`;
   const { final } = before;
   const now = final === undefined ? undefined : after.entryAt(final.seq);
   if (final !== undefined && now !== undefined && !bytesEqual(final.hash, now.hash)) {
@@ -67,7 +67,7 @@ function checkPlaces({
     return `I2: the stored promise ${describeEpoch(durablePromised)} is above the promise`;
   }
   if (commitIndex > last.seq)
-    return `I3: the mark ${commitIndex} is past ${describePosition(last)}`;
+    return `I3: the commit index ${commitIndex} is past ${describePosition(last)}`;
   if (role.kind === 'following' && Math.max(role.matched, role.acked) > last.seq) {
     return `I6: matched ${role.matched} and acknowledged ${role.acked} past ${describePosition(last)}`;
   }

@@ -516,7 +516,7 @@ function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'mark'
   send(s, attempt.owner, {
     kind: 'fetch',
     request: attempt.request,
-    after: must(place, 'the mark and all behind it are in memory'),
+    after: must(place, 'the log from the commit index on is in memory'),
     epoch: attempt.epoch,
   });
 }

@@ -96,7 +96,7 @@ function describeSelf(s: ReplicaState): Common {
     run: 'run' in role ? role.run : null,
     last: { epoch, seq },
     commitIndex: s.commitIndex,
-    commitHash: must(log.hashAt(s.commitIndex), 'the hash at the mark stays in memory'),
+    commitHash: must(log.hashAt(s.commitIndex), 'the hash at the commit index stays in memory'),
     hears,
     synchronising: s.attempt?.kind === 'synchronising' ? seq : null,
     leaving: isStandingDown(s),

@@ -331,7 +331,7 @@ function votersToRemove(
   const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
   const away = old.filter(({ id }) => isAway(s, id));
   const silent =
-    added.length > 0 && isPageHidden(s, old) ? old.filter(({ id }) => isSilent(s, id)) : [];
+    added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isSilent(s, id)) : [];
   const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesNewcomer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
@@ -345,7 +345,7 @@ function votersToRemove(
 }
 
 /** A connected voter is leaving, so joining peers must be added while its vote is still available (E18). */
-function isPageHidden(s: ReplicaState, voters: readonly Member[]): boolean {
+function isVoterLeaving(s: ReplicaState, voters: readonly Member[]): boolean {
   return voters.some(
     (voter) => isVoterConnected(s, voter) && s.peers.get(voter.id)?.leaving === true,
   );

@@ -97,7 +97,7 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
   const request = nextRequest(s);
   (s.catchUp as CatchUp).fetching = { from, request, target, deadline: deadline(s) };
-  const after = must(s.log.positionAt(s.commitIndex), 'the place of the mark stays in memory');
+  const after = must(s.log.positionAt(s.commitIndex), 'the commit position stays in memory');
   send(s, from, { kind: 'fetch', request, after, epoch: null });
 }
 

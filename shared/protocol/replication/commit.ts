@@ -14,7 +14,7 @@ import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 /** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */
 export function commitTo(s: ReplicaState, seq: number): void {
   if (seq <= s.commitIndex) return;
-  assert(seq <= s.log.last.seq, 'the mark never passes the end of the log');
+  assert(seq <= s.log.last.seq, 'the commit index never passes the end of the log');
   const entries = s.log.slice(s.commitIndex + 1, seq);
   (s as { commitIndex: Seq }).commitIndex = seq;
   write(s, { kind: 'mark', seq }, false);

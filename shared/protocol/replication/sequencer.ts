@@ -101,7 +101,7 @@ function batchFrom(s: ReplicaState, role: Leading, from: Seq, last: Seq): Batch 
   const accept: Accept = {
     kind: 'accept',
     epoch: role.epoch,
-    prev: must(log.positionAt(from - 1), 'the place before memory is known'),
+    prev: must(log.positionAt(from - 1), 'the position before a batch is known'),
     entries: log.slice(from, end),
     commitIndex: s.commitIndex,
   };

@@ -268,7 +268,7 @@ function writeElectorate(w: ByteWriter, list: VoterIds): void {
 function writeLogView(w: ByteWriter, view: LogSummary): void {
   writePosition(w, view.last);
   w.u53(view.commitIndex);
-  assert(view.lists.length <= 2, 'more than two lists in effect');
+  assert(view.lists.length <= 2, 'more than two active voter sets');
   w.u8(view.lists.length);
   for (const list of view.lists) {
     assert(list.length > 0, 'empty list of voters');
@@ -388,7 +388,7 @@ function readLogView(r: ByteReader): LogSummary {
   const last = readPosition(r);
   const commitIndex = r.u53();
   const count = r.u8();
-  if (count > 2) r.fail('more than two lists in effect');
+  if (count > 2) r.fail('more than two active voter sets');
   const lists: VoterIds[] = [];
   for (let i = 0; i < count && r.error === null; i++) {
     const list = readElectorate(r);
