@@ -141,7 +141,7 @@ export const GROUP_REQUESTS = {
   forkGroup: inGroup({ how: v.picklist(['create', 'follow']) }, formOutcome<null>),
 };
 
-/** Read state of a group; handled by main/peer/groups/read-state.ts. */
+/** Read state of a group; handled by main/peer/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
   markRead: inGroup({ seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) }, done),

@@ -87,10 +87,12 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   final = log.length;
   conversation.addFinal(log.slice(2));
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
-  await conversation.recountUnread();
+  await conversation.unread.recount();
   const changes = changed.mock.calls.map(([change]) => change);
   expect(changes.at(-1).readTo).toBe(102);
-  expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(conversation.unread?.first);
+  expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(
+    conversation.unread.inView?.first,
+  );
   expect(heard).toHaveBeenCalledTimes(800);
 });
 
@@ -103,7 +105,7 @@ test('messages that were read while pending stay read when a lost log gets them 
     conversation.addPending({ id: idOf(n), author: keyOf(2), sentAt: n, n: null, payload }),
   );
   expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
-  expect(conversation.unread?.pending).toEqual([idOf(8)]);
+  expect(conversation.unread.inView?.pending).toEqual([idOf(8)]);
 });
 
 test('the earlier rows stay when the log is read in several parts', async () => {

@@ -7,14 +7,14 @@ import { holderOf, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
-import type { ReadMarkSync } from './read-mark-sync.ts';
+import type { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
 import type { ContentEvent } from './opening/group-opener.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import type { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle } from './peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
-import type { ReadState } from './read-state.ts';
+import type { ReadState } from './reading/read-state.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 

@@ -30,7 +30,7 @@ export interface CardSource {
   /** Known for a direct chat even before it opens. */
   readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
-  readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
+  readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
   /** The invite link being joined with; empty without one. */
   readonly invite: string;
   /** Why a new group could not be opened. */
@@ -49,7 +49,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     stored?.title ??
     inviteGroupName(invite);
   const diverged = status?.diverged === true || stored?.diverged === true;
-  const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
+  const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
@@ -66,7 +66,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     unread: count,
     mentions,
     ...(status?.topics && {
-      topics: { unread: conversation?.unreadIn ?? {}, muted: stored?.muted ?? [] },
+      topics: { unread: conversation?.unread.byTopic ?? {}, muted: stored?.muted ?? [] },
     }),
     notificationLevel: stored?.announced ?? null,
     ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),

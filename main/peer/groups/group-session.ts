@@ -36,14 +36,9 @@ import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
 import type { EarlyStore } from '../node/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
-import {
-  Conversation,
-  type ConversationOptions,
-  EMPTY_CONVERSATION_VIEW,
-  type TopicReadState,
-} from './conversation.ts';
+import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
-import { ReadMarkSync } from './read-mark-sync.ts';
+import { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
 import {
   GroupOpener,
@@ -56,7 +51,8 @@ import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
-import { ReadState } from './read-state.ts';
+import { ReadState } from './reading/read-state.ts';
+import type { TopicReadState } from './reading/unread-tracker.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
@@ -246,7 +242,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Counts the unread messages now, so that the next snapshot is right about them. */
   async recountUnread(): Promise<void> {
-    await this.conversation?.recountUnread();
+    await this.conversation?.unread.recount();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
@@ -264,7 +260,7 @@ export class GroupSession implements GroupHandlers {
       ...(deliveries.length > 0 && { deliveries }),
       verifiedKeys: this.#stored()?.compared ?? [],
       ...(saved.length > 0 && { saved }),
-      unread: conversation?.unread ?? null,
+      unread: conversation?.unread.inView ?? null,
     };
   }
 
@@ -552,7 +548,7 @@ export class GroupSession implements GroupHandlers {
         this.#events.onActivity(this.conversation?.newest ?? null);
       },
       onCounted: () => {
-        this.readMarkSync.onCounted(() => this.conversation?.unreadCount.count ?? 0);
+        this.readMarkSync.onCounted(() => this.conversation?.unread.total.count ?? 0);
         changed();
       },
       onUnread: (message) => this.#events.onUnread(message),

@@ -5,7 +5,7 @@
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
-import type { ReadMarks } from '../read-state.ts';
+import type { ReadMarks } from '../reading/read-state.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';

@@ -2,14 +2,14 @@
  * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
-import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs, ReadStateHandlers } from '../../../shared/ipc/requests.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { Conversation } from './conversation.ts';
-import type { GroupSettings } from './settings-schema.ts';
-import type { GroupChange, SettingsStore } from './settings-store.ts';
-import { isDeepEqual } from '../deep-equal.ts';
-import type { SentElsewhere } from '../view/view-messages.ts';
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
+import type { GroupArgs, ReadStateHandlers } from '../../../../shared/ipc/requests.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../../shared/model.ts';
+import type { Conversation } from '../conversation.ts';
+import type { GroupSettings } from '../settings-schema.ts';
+import type { GroupChange, SettingsStore } from '../settings-store.ts';
+import { isDeepEqual } from '../../deep-equal.ts';
+import type { SentElsewhere } from '../../view/view-messages.ts';
 
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
@@ -52,7 +52,7 @@ export class ReadState implements ReadStateHandlers {
       void this.#markReadIn(topic, seq);
       return null;
     }
-    this.#conversation?.markRead(seq);
+    this.#conversation?.unread.markRead(seq);
     const readTo = Math.max(seq, this.#stored()?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
     for (const { author, id } of this.#conversation?.pending ?? []) newest.set(author, id);
@@ -79,7 +79,7 @@ export class ReadState implements ReadStateHandlers {
     };
     if (isDeepEqual(known, raised)) return false;
     this.#save(raised);
-    this.#conversation?.markReadElsewhere(raised.readTo, raised.readPending);
+    this.#conversation?.unread.markReadElsewhere(raised.readTo, raised.readPending);
     return true;
   }
 
@@ -96,10 +96,10 @@ export class ReadState implements ReadStateHandlers {
     const conversation = this.#conversation;
     if (conversation === null) return;
     this.#save({ readIn: { ...this.#stored()?.readIn, [topic]: seq } });
-    conversation.markReadIn(topic);
-    await conversation.recountUnread();
+    conversation.unread.markReadIn(topic);
+    await conversation.unread.recount();
     const isAllRead =
-      conversation.unreadCount.count + Object.keys(conversation.unreadIn).length === 0;
+      conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
     if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
   }
 
@@ -111,7 +111,7 @@ export class ReadState implements ReadStateHandlers {
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
     this.#options.store.muteTopic(this.#ref, topic, isMuted);
-    await this.#conversation?.recountUnread();
+    await this.#conversation?.unread.recount();
     return null;
   }
 

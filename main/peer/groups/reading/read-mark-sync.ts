@@ -9,10 +9,10 @@ import {
   type PeerStatus,
   type PendingMessage,
   type Seq,
-} from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+} from '../../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
 
 export interface ReadMarkSyncOptions {
