@@ -2,10 +2,10 @@
 import type { NotificationLevel } from './ipc/contract.ts';
 import type { Mention, PersonKey } from './model.ts';
 
-/** A group's mute as it is stored, and synced between devices. */
+/** A group's mute as the settings store holds it. */
 export interface StoredMute {
   /** The group's notification level; null for the global setting. `off` mutes it for good. */
-  readonly announced: NotificationLevel | null;
+  readonly notificationLevel: NotificationLevel | null;
   /** Until this time the level is `off`, milliseconds since 1970. A past time has no effect. */
   readonly mutedUntil?: number | undefined;
 }
@@ -22,7 +22,7 @@ export function isMutedForNow(
 
 /** The group's level at this time; null for the global setting. */
 export function notificationLevelAt(mute: StoredMute, now: number): NotificationLevel | null {
-  return isMutedForNow(mute, now) ? 'off' : mute.announced;
+  return isMutedForNow(mute, now) ? 'off' : mute.notificationLevel;
 }
 
 /** `isMention`: the message mentions the user, or replies to one of their messages. */

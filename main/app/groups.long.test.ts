@@ -45,10 +45,10 @@ const record: GroupSettings = {
   openedAt: 1,
   activeAt: 1,
   readTo: null,
-  announced: null,
+  notificationLevel: null,
   joinedAt: 1,
   people: {},
-  compared: [],
+  verifiedKeys: [],
   diverged: false,
 };
 
@@ -929,7 +929,7 @@ describe('an open group', () => {
     // They can already connect.
     await place('here');
     expect(node.opened).toHaveLength(3);
-    expect(store.groups()).toMatchObject([{ friends: 'here' }]);
+    expect(store.groups()).toMatchObject([{ inviteReach: 'here' }]);
   });
 
   test('ignores markRead from the stale view while it is reopened', async () => {

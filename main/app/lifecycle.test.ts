@@ -43,7 +43,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
     destroy: () => story.push('end'),
     webContents: { isDestroyed: () => true },
   });
-  const known = { doorExplained: false };
+  const known = { hasSeenQuitWarning: false };
   const nothing = (): void => undefined;
   const closing = {
     manager: {

@@ -163,10 +163,10 @@ async function staysOpenForInvitees(
 ): Promise<boolean> {
   if (sessionEnd.aborted || updates.isTaken || manager.unreplicated.length > 0) return false;
   const unasked = manager.groupsWithoutOtherAdmitter.filter(
-    ({ ref }) => store.group(ref)?.doorExplained !== true,
+    ({ ref }) => store.group(ref)?.hasSeenQuitWarning !== true,
   );
   if (unasked.length === 0) return false;
-  for (const { ref } of unasked) store.updateGroupLater(ref, { doorExplained: true });
+  for (const { ref } of unasked) store.updateGroupLater(ref, { hasSeenQuitWarning: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((group) => sanitizeLine(group.card().name));
   return !(await confirm(window, sessionEnd, {

@@ -50,10 +50,10 @@ function know(...known: { readonly id: number; readonly ref: string; readonly at
       openedAt: at,
       activeAt: at,
       readTo: null,
-      announced: null,
+      notificationLevel: null,
       joinedAt: 1,
       people: {},
-      compared: [],
+      verifiedKeys: [],
       diverged: false,
     };
     store.rememberGroup({ ...ada, port: 6001, id, ref, group: ready.group, title: '', ...seen });

@@ -76,10 +76,10 @@ const known: GroupSettings = {
   openedAt: 1,
   activeAt: 1,
   readTo: null,
-  announced: null,
+  notificationLevel: null,
   joinedAt: 1,
   people: {},
-  compared: [],
+  verifiedKeys: [],
   diverged: false,
 };
 
@@ -89,9 +89,9 @@ const remembered: SettingsContent = {
   settings: DEFAULT_SETTINGS,
   joins: [],
   drafts: {},
-  aims: {},
+  draftTargets: {},
   early: {},
-  place: null,
+  windowBounds: null,
   closingExplained: true,
 };
 

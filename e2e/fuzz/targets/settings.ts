@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
-import type { GroupSettings, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
+import { settingsFromJson, type SettingsJson } from '../../../main/peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import {
@@ -28,7 +28,7 @@ const log = createLogger({ level: 'silent' });
 const GO_ON_ONE_IN = 16;
 const screen = { x: 0, y: 0, width: 1920, height: 1080 };
 
-function record(id: number, ref: string): GroupSettings {
+function record(id: number, ref: string): SettingsJson['groups'][number] {
   const self = { id, name: 'Ada', host: '0.0.0.0', port: 6000 + id };
   const seen = {
     openedAt: id,
@@ -63,7 +63,7 @@ const chosen = {
   fileRoom: 50,
 } as const;
 
-const whole: SettingsContent = {
+const whole: SettingsJson = {
   version: 1,
   groups: [record(1, 'one'), record(2, 'two')],
   joins: [],
@@ -118,7 +118,7 @@ function checkFile(input: FuzzInput): void {
   checkGroups(left === null ? parts(textOf(input, 1)) : left, groups);
   if (left !== null) checkRest(left, groups);
 
-  const place = restorableBounds(groups.place(), [screen]);
+  const place = restorableBounds(groups.windowBounds(), [screen]);
   if (place !== null) {
     const { width, height } = place;
     assertInvariant(
@@ -131,7 +131,8 @@ function checkFile(input: FuzzInput): void {
 
 /** An update must survive a restart, along with all other content. */
 function checkGoesOn(groups: SettingsStore): void {
-  groups.rememberGroup(record(3, 'three'));
+  const added = settingsFromJson({ ...whole, groups: [record(3, 'three')] });
+  for (const group of added.groups) groups.rememberGroup(group);
   groups.saveDraft('three', 'more');
   groups.flush();
   const again = openSettingsStore(root, log);
@@ -143,7 +144,7 @@ function checkGoesOn(groups: SettingsStore): void {
 }
 
 /** The groups that the mutation left intact. */
-function checkGroups(left: Partial<SettingsContent> | null, groups: SettingsStore): void {
+function checkGroups(left: Partial<SettingsJson> | null, groups: SettingsStore): void {
   const listed = Array.isArray(left?.groups) ? left.groups : [];
   for (const one of whole.groups) {
     const isLeft = listed.some((group) => isDeepStrictEqual(group, one));
@@ -153,7 +154,7 @@ function checkGroups(left: Partial<SettingsContent> | null, groups: SettingsStor
 }
 
 /** The drafts and settings that the mutation left intact. */
-function checkRest(left: Partial<SettingsContent>, groups: SettingsStore): void {
+function checkRest(left: Partial<SettingsJson>, groups: SettingsStore): void {
   for (const [ref, text] of Object.entries(whole.drafts)) {
     const isThere = typeof left.drafts === 'object' && left.drafts?.[ref] === text;
     assertInvariant(!isThere || groups.draft(ref) === text, `the draft of ${ref} is forgotten`);
@@ -164,9 +165,9 @@ function checkRest(left: Partial<SettingsContent>, groups: SettingsStore): void 
 }
 
 /** What a file holds; null if it is no JSON of this version. */
-function parts(text: string): Partial<SettingsContent> | null {
+function parts(text: string): Partial<SettingsJson> | null {
   try {
-    const value = JSON.parse(text) as Partial<SettingsContent> | null;
+    const value = JSON.parse(text) as Partial<SettingsJson> | null;
     return value?.version === 1 ? value : null;
   } catch {
     return null;

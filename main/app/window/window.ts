@@ -41,7 +41,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   const areas = screen.getAllDisplays().map((display) => display.workArea);
   const place =
     tile === null
-      ? restorableBounds(store.place(), areas)
+      ? restorableBounds(store.windowBounds(), areas)
       : tileBounds(tile, screen.getPrimaryDisplay().workArea);
   const window = new BrowserWindow({
     ...(place ?? firstSize),
@@ -66,7 +66,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   window.on('page-title-updated', (_event, title) => showUnread(window, unreadIn(title)));
   whenReadyToShow(window, () => {
     if (hidden) return;
-    if (tile === null && store.place()?.maximized === true) window.maximize();
+    if (tile === null && store.windowBounds()?.maximized === true) window.maximize();
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {
@@ -124,7 +124,7 @@ function unreadIn(title: string): number {
 function rememberPlace(window: BrowserWindow, store: SettingsStore): void {
   const remember = (): void => {
     if (window.isMinimized() || window.isFullScreen()) return;
-    store.savePlace({ ...window.getNormalBounds(), maximized: window.isMaximized() });
+    store.saveWindowBounds({ ...window.getNormalBounds(), maximized: window.isMaximized() });
   };
   window.on('resized', remember);
   window.on('moved', remember);

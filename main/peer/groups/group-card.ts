@@ -68,12 +68,12 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(status?.topics && {
       topics: { unread: conversation?.unread.byTopic ?? {}, muted: stored?.muted ?? [] },
     }),
-    notificationLevel: stored?.announced ?? null,
+    notificationLevel: stored?.notificationLevel ?? null,
     ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
     ...(stored?.pinnedAt !== undefined && { isPinned: true }),
     ...(stored?.isArchived === true && { isArchived: true }),
     ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
-    reach: stored?.friends ?? null,
+    reach: stored?.inviteReach ?? null,
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',

@@ -258,7 +258,7 @@ export class GroupSession implements GroupHandlers {
       pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.#stored()?.compared ?? [],
+      verifiedKeys: this.#stored()?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread.inView ?? null,
     };
@@ -323,7 +323,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.#options.store.setMute(this.ref, { announced: notificationLevel, mutedUntil });
+    this.#options.store.setMute(this.ref, { notificationLevel, mutedUntil });
     this.#options.changed();
     return null;
   }
@@ -426,7 +426,7 @@ export class GroupSession implements GroupHandlers {
           conversation,
           group,
           site,
-          saveVerifiedKeys: (compared) => store.updateGroupLater(this.ref, { compared }),
+          saveVerifiedKeys: (verifiedKeys) => store.updateGroupLater(this.ref, { verifiedKeys }),
         });
         return { conversation, open };
       },
@@ -529,7 +529,7 @@ export class GroupSession implements GroupHandlers {
       readTo: this.#stored()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#stored()?.readPending,
-      answer: () => this.#stored()?.answer,
+      answer: () => this.#stored()?.lastSentElsewhere,
       isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
       activeAt: this.#stored()?.activeAt,
       joinedAt: () => this.#stored()?.joinedAt ?? wallNow(),

@@ -13,12 +13,15 @@ import { readStateFile, setAsidePaths, type StateFile } from '../state-file.ts';
 import {
   bookmarkSchema,
   earlySchema,
-  emptySettingsContent,
+  emptySettingsJson,
   groupSchema,
   joinSchema,
   newerSchema,
   type SettingsContent,
   settingsContentSchema,
+  settingsFromJson,
+  type SettingsJson,
+  settingsToJson,
 } from './settings-schema.ts';
 
 const fileName = 'lockstep.json';
@@ -55,22 +58,22 @@ export function readSettings(root: string, log: Logger): LoadedSettings {
   const [copy, main] = [read(root, copyName, log), read(root, fileName, log)];
   removeUnsent(root, log);
   const isNew = main.kind === 'missing' && copy.kind === 'missing';
-  const backup = contentOf(copy, emptySettingsContent);
+  const backup = contentOf(copy, emptySettingsJson);
   const settings = { ...backup.settings, ...DISCLOSING_NOTHING };
-  const content = contentOf(main, isNew ? backup : { ...backup, settings });
+  const content = settingsFromJson(contentOf(main, isNew ? backup : { ...backup, settings }));
   if (main.kind === 'damaged') writeSettings(root, content, log);
   if (copy.kind === 'damaged') writeSettingsBackup(root, content, log);
   const warnings = [main, copy].flatMap((file) => (file.kind === 'damaged' ? [file.warning] : []));
   return { content, isNew, warnings };
 }
 
-function read(folder: string, name: string, log: Logger): StateFile<SettingsContent> {
+function read(folder: string, name: string, log: Logger): StateFile<SettingsJson> {
   const newer = v.pipe(
     newerSchema,
     v.transform(() => 'newer' as const),
   );
   const schema = v.union([settingsContentSchema, newer]);
-  const file = readStateFile<SettingsContent | 'newer'>({ folder, name, schema, log });
+  const file = readStateFile<SettingsJson | 'newer'>({ folder, name, schema, log });
   if (file.kind === 'damaged' && !file.isSetAside) throw new Error(file.why);
   if (file.kind !== 'read') return file;
   if (file.data === 'newer')
@@ -78,7 +81,7 @@ function read(folder: string, name: string, log: Logger): StateFile<SettingsCont
   return { kind: 'read', data: file.data };
 }
 
-function contentOf(file: StateFile<SettingsContent>, rest: SettingsContent): SettingsContent {
+function contentOf(file: StateFile<SettingsJson>, rest: SettingsJson): SettingsJson {
   if (file.kind === 'missing') return rest;
   return file.kind === 'read' ? file.data : salvage(file.json, rest);
 }
@@ -90,12 +93,12 @@ export function writeSettings(root: string, content: SettingsContent, log: Logge
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
 export function writeSettingsBackup(root: string, content: SettingsContent, log: Logger): void {
-  write(files.join(root, copyName), { ...content, drafts: {}, aims: {}, early: {} }, log);
+  write(files.join(root, copyName), { ...content, drafts: {}, draftTargets: {}, early: {} }, log);
 }
 
 function write(path: string, content: SettingsContent, log: Logger): void {
   try {
-    files.documents.write(path, `${JSON.stringify(content, null, 2)}\n`);
+    files.documents.write(path, `${JSON.stringify(settingsToJson(content), null, 2)}\n`);
   } catch (error) {
     log.warn('settings-not-saved', { reason: (error as Error).message });
   }
@@ -129,7 +132,7 @@ function withoutUnsent(text: string): string {
 }
 
 /** Takes every valid part of a damaged file, and the rest from `copy`. */
-function salvage(json: unknown, copy: SettingsContent): SettingsContent {
+function salvage(json: unknown, copy: SettingsJson): SettingsJson {
   const parts = v.safeParse(v.looseObject({ version: v.literal(1) }), json);
   if (!parts.success) return copy;
   const { settings, place, closingExplained } = settingsContentSchema.entries;

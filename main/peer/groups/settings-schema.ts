@@ -1,4 +1,7 @@
-/** The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. */
+/**
+ * The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. The
+ * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
+ */
 import * as v from 'valibot';
 import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
 import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
@@ -13,11 +16,27 @@ import {
 } from '../../../shared/ipc/schemas.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 
+/** The keys of the file and of its groups that have another name in the code. */
+const NAMES_IN_CODE = {
+  announced: 'notificationLevel',
+  compared: 'verifiedKeys',
+  answer: 'lastSentElsewhere',
+  friends: 'inviteReach',
+  doorExplained: 'hasSeenQuitWarning',
+  aims: 'draftTargets',
+  place: 'windowBounds',
+} as const;
+const NAMES_IN_FILE = Object.fromEntries(
+  Object.entries(NAMES_IN_CODE).map(([inFile, inCode]) => [inCode, inFile]),
+);
+
+type NameInCode<Key> = Key extends keyof typeof NAMES_IN_CODE ? (typeof NAMES_IN_CODE)[Key] : Key;
+type Renamed<Value> = { readonly [Key in keyof Value as NameInCode<Key>]: Value[Key] };
 type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
 type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
 
 /** A stored group: enough to reopen it, and to list it before it is open. */
-export type GroupSettings = Stored<typeof groupSchema>;
+export type GroupSettings = Renamed<Stored<typeof groupSchema>>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
 export type StoredJoin = Stored<typeof joinSchema>;
@@ -34,10 +53,15 @@ export interface LastKnownMember extends LastSeen {
 export type Bookmark = Stored<typeof bookmarkSchema>;
 
 /** The window's bounds, in screen coordinates. */
-export type WindowBounds = NonNullable<SettingsContent['place']>;
+export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
 
-/** The content of the settings file. */
-export type SettingsContent = Stored<typeof settingsContentSchema>;
+/** The content of the settings file, with the file's keys. */
+export type SettingsJson = Stored<typeof settingsContentSchema>;
+
+/** The content of the settings file, with the code's names. */
+export type SettingsContent = Renamed<Omit<SettingsJson, 'groups'>> & {
+  readonly groups: readonly GroupSettings[];
+};
 
 const number = v.pipe(v.number(), v.finite());
 
@@ -193,7 +217,7 @@ export const newerSchema = v.looseObject({
   version: v.pipe(v.number(), v.integer(), v.minValue(2)),
 });
 
-export const emptySettingsContent: SettingsContent = {
+export const emptySettingsJson: SettingsJson = {
   version: 1,
   groups: [],
   joins: [],
@@ -204,3 +228,21 @@ export const emptySettingsContent: SettingsContent = {
   place: null,
   closingExplained: false,
 };
+
+export function settingsFromJson(json: SettingsJson): SettingsContent {
+  return renameKeys(json, NAMES_IN_CODE) as SettingsContent;
+}
+
+export function settingsToJson(content: SettingsContent): SettingsJson {
+  return renameKeys(content, NAMES_IN_FILE) as SettingsJson;
+}
+
+/** Renames the top-level keys and those of each group. Their order stays, since `withoutUnsent` in settings-file.ts relies on it. */
+function renameKeys(
+  settings: { readonly groups: readonly object[] },
+  names: Readonly<Record<string, string>>,
+): object {
+  const rename = (record: object): object =>
+    Object.fromEntries(Object.entries(record).map(([key, value]) => [names[key] ?? key, value]));
+  return rename({ ...settings, groups: settings.groups.map(rename) });
+}

@@ -10,8 +10,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Settings } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
+import { settings as settingsSchema } from '../../../shared/ipc/schemas.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { NewerSettingsError } from './settings-file.ts';
 import type { GroupSettings } from './settings-schema.ts';
@@ -43,10 +45,10 @@ function record(ref: string, openedAt: number): GroupSettings {
     openedAt,
     activeAt: openedAt,
     readTo: null,
-    announced: null,
+    notificationLevel: null,
     joinedAt: 1,
     people: {},
-    compared: [],
+    verifiedKeys: [],
     diverged: false,
   };
   return { ...self, ref, group: 'aa', title: 'Ben', ...seen };
@@ -61,7 +63,7 @@ test('saved state survives a restart, with the most recently opened group first'
   groups.saveDraft('new', 'unfinished');
   const draftTarget = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
   groups.saveDraftTarget('new', draftTarget);
-  groups.savePlace({ x: 1, y: 2, width: 800, height: 600, maximized: false });
+  groups.saveWindowBounds({ x: 1, y: 2, width: 800, height: 600, maximized: false });
   groups.flush();
 
   const again = openSettingsStore(root, log);
@@ -70,7 +72,7 @@ test('saved state survives a restart, with the most recently opened group first'
   expect(again.draft('new')).toBe('unfinished');
   expect(again.draftTarget('new')).toEqual(draftTarget);
   expect(again.draft('old')).toBe('');
-  expect(again.place()).toEqual({ x: 1, y: 2, width: 800, height: 600, maximized: false });
+  expect(again.windowBounds()).toEqual({ x: 1, y: 2, width: 800, height: 600, maximized: false });
 });
 
 test('reopening a group does not duplicate it', () => {
@@ -86,8 +88,8 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
   groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, log).group('a')).toEqual(record('a', 1));
   groups.updateGroupNow('a', { diverged: true });
-  groups.setMute('a', { announced: 'off' });
-  const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, announced: 'off' };
+  groups.setMute('a', { notificationLevel: 'off' });
+  const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, notificationLevel: 'off' };
   expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
 });
 
@@ -184,6 +186,44 @@ test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
     expect(readFileSync(join(root, 'lockstep.json.damaged'), 'utf8')).toBe(text);
   },
 );
+
+test('the file’s own keys are read under the code’s names, and written back in their order', () => {
+  const answer = { seq: 3, sentAt: 4 };
+  const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' };
+  const place = { x: 1, y: 2, width: 800, height: 600, maximized: false };
+  const group = {
+    ...{ ref: 'a', group: 'aa', id: 1, name: 'Ada', host: '0.0.0.0', port: 6001, title: 'Ben' },
+    ...{ openedAt: 1, activeAt: 1, readTo: null, answer, announced: 'calls', friends: 'here' },
+    ...{ joinedAt: 1, people: {}, compared: ['ben'], doorExplained: true, diverged: false },
+  };
+  const settings = v.parse(settingsSchema, DEFAULT_SETTINGS);
+  const json = {
+    ...{ version: 1, groups: [group], joins: [], settings },
+    ...{ hasTopicDrafts: true, drafts: { a: 'unsent' }, aims: { a: reply }, early: {}, place },
+    ...{ closingExplained: true, bookmarks: [] },
+  };
+  const textOf = (content: object): string => `${JSON.stringify(content, null, 2)}\n`;
+  const [file, copy] = [join(root, 'lockstep.json'), join(root, 'lockstep.copy.json')];
+
+  // The second file is damaged, and is salvaged.
+  for (const content of [json, { ...json, groups: [group, {}] }]) {
+    writeFileSync(file, textOf(content));
+    rmSync(copy, { force: true });
+    const store = openSettingsStore(root, log);
+    expect(store.group('a')).toMatchObject({
+      notificationLevel: 'calls',
+      verifiedKeys: ['ben'],
+      lastSentElsewhere: answer,
+      inviteReach: 'here',
+      hasSeenQuitWarning: true,
+    });
+    expect([store.draftTarget('a'), store.windowBounds()]).toEqual([reply, place]);
+    rmSync(file);
+    store.saveBookmarks([]);
+    expect(readFileSync(file, 'utf8')).toBe(textOf(json));
+    expect(readFileSync(copy, 'utf8')).toBe(textOf({ ...json, drafts: {}, aims: {} }));
+  }
+});
 
 test('accepts a file without the list of joins', () => {
   openSettingsStore(root, log).rememberGroup(record('a', 1));

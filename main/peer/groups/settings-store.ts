@@ -70,8 +70,8 @@ export class SettingsStore {
     return this.#now.settings;
   }
 
-  place(): WindowBounds | null {
-    return this.#now.place;
+  windowBounds(): WindowBounds | null {
+    return this.#now.windowBounds;
   }
 
   /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
@@ -81,12 +81,12 @@ export class SettingsStore {
 
   /** The message that a draft replies to or edits; null for a plain draft. */
   draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
-    return this.#now.aims[draftKey(ref, topic)] ?? null;
+    return this.#now.draftTargets[draftKey(ref, topic)] ?? null;
   }
 
   /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
   draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
-    return topicsWithEntry({ ...this.#now.drafts, ...this.#now.aims }, ref);
+    return topicsWithEntry({ ...this.#now.drafts, ...this.#now.draftTargets }, ref);
   }
 
   /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
@@ -154,8 +154,8 @@ export class SettingsStore {
   }
 
   /** Replaces a group's level and its timed mute. Writes synchronously. */
-  setMute(ref: GroupRef, { announced, mutedUntil }: StoredMute): void {
-    this.updateGroupNow(ref, { announced, mutedUntil });
+  setMute(ref: GroupRef, { notificationLevel, mutedUntil }: StoredMute): void {
+    this.updateGroupNow(ref, { notificationLevel, mutedUntil });
   }
 
   /** The saved messages of all groups, in the order of saving. */
@@ -175,15 +175,15 @@ export class SettingsStore {
 
   /** Stores where a group's invitees are. */
   setInviteReach(ref: GroupRef, reach: InviteReach): void {
-    this.updateGroupNow(ref, { friends: reach });
+    this.updateGroupNow(ref, { inviteReach: reach });
   }
 
   saveSettings(settings: Settings): void {
     this.#change({ settings });
   }
 
-  savePlace(place: WindowBounds): void {
-    this.#change({ place });
+  saveWindowBounds(windowBounds: WindowBounds): void {
+    this.#change({ windowBounds });
   }
 
   saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
@@ -196,8 +196,10 @@ export class SettingsStore {
   saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
     if (isDeepEqual(draftTarget, this.draftTarget(ref, topic))) return;
     const key = draftKey(ref, topic);
-    const { [key]: _old, ...others } = this.#now.aims;
-    this.#change({ aims: draftTarget === null ? others : { ...others, [key]: draftTarget } });
+    const { [key]: _old, ...others } = this.#now.draftTargets;
+    this.#change({
+      draftTargets: draftTarget === null ? others : { ...others, [key]: draftTarget },
+    });
   }
 
   /** Writes synchronously. */
@@ -259,12 +261,12 @@ export class SettingsStore {
 
 function withTopicDrafts(remembered: SettingsContent): SettingsContent {
   if (remembered.hasTopicDrafts === true) return remembered;
-  const { aims, drafts, groups } = remembered;
+  const { draftTargets, drafts, groups } = remembered;
   return {
     ...remembered,
     hasTopicDrafts: true,
     drafts: movedToShownTopics(drafts, groups),
-    aims: movedToShownTopics(aims, groups),
+    draftTargets: movedToShownTopics(draftTargets, groups),
   };
 }
 

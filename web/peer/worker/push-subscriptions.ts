@@ -40,7 +40,7 @@ export class PushSubscriptions implements GroupListener {
 
   /** Whether the user expects notifications of this group that no member can push. */
   needsPage({ ref, status }: Pick<GroupSession, 'ref' | 'status'>): boolean {
-    const level = this.#store.group(ref)?.announced ?? this.#store.settings().notifications;
+    const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
     const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
     const canBeRung =
@@ -53,8 +53,8 @@ export class PushSubscriptions implements GroupListener {
     const { page, target } = this.#page;
     const { notifications, previews } = this.#store.settings();
     for (const { ref } of [...this.#store.groups(), ...this.#store.joins()]) {
-      const { announced, muted = [], mutedUntil } = this.#store.group(ref) ?? {};
-      const level = announced ?? notifications;
+      const { notificationLevel, muted = [], mutedUntil } = this.#store.group(ref) ?? {};
+      const level = notificationLevel ?? notifications;
       const subscription: Subscription | null =
         target === null || level === 'off'
           ? null

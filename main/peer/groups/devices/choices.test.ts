@@ -5,7 +5,7 @@ import { type Choices, mergeChoices, NO_CHOICES, withLocalChoices } from './choi
 
 const TOPICS = ['a'.repeat(16), 'b'.repeat(16)];
 const record = fc.record({
-  announced: fc.constantFrom(null, 'off' as const, 'calls' as const),
+  notificationLevel: fc.constantFrom(null, 'off' as const, 'calls' as const),
   mutedUntil: fc.constantFrom(undefined, 5, 6),
   muted: fc.subarray(TOPICS),
 });
@@ -25,15 +25,15 @@ test('devices agree, in whatever order and however often they hear of each other
 });
 
 test('a choice replaces the one that the user saw, also on a device whose clock is behind', () => {
-  const ahead = withLocalChoices(NO_CHOICES, { announced: 'off', muted: TOPICS }, 9_000);
-  const merged = mergeChoices(ahead, withLocalChoices(ahead, { announced: null }, 1_000));
+  const ahead = withLocalChoices(NO_CHOICES, { notificationLevel: 'off', muted: TOPICS }, 9_000);
+  const merged = mergeChoices(ahead, withLocalChoices(ahead, { notificationLevel: null }, 1_000));
   expect(merged.mute?.announced).toBeNull();
   expect(Object.values(merged.topics).map(({ isMuted }) => isMuted)).toEqual([false, false]);
 });
 
 test('a device on which the user has chosen nothing overrides nothing', () => {
-  const muted = withLocalChoices(NO_CHOICES, { announced: 'off' }, 1_000);
-  expect(mergeChoices(muted, withLocalChoices(NO_CHOICES, { announced: null }, 9_000))).toEqual(
-    muted,
-  );
+  const muted = withLocalChoices(NO_CHOICES, { notificationLevel: 'off' }, 1_000);
+  expect(
+    mergeChoices(muted, withLocalChoices(NO_CHOICES, { notificationLevel: null }, 9_000)),
+  ).toEqual(muted);
 });

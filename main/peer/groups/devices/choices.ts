@@ -2,12 +2,16 @@
 import * as v from 'valibot';
 import { notificationLevel, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
+import type { StoredMute } from '../../../../shared/mute.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 
 const time = integer(0, TIME_MAX);
 
-/** `at` is when the user made the choice, by that device's clock. */
+/**
+ * The form in notes and in `devices.json`. `announced` is the group's notification level. `at` is when the user made the choice,
+ * by that device's clock.
+ */
 export const choicesSchema = v.object({
   mute: v.optional(
     v.object({ announced: v.nullable(notificationLevel), mutedUntil: v.optional(time), at: time }),
@@ -22,10 +26,10 @@ export const NO_CHOICES: Choices = { topics: {} };
 /** Dates the choices in which `record` differs from `known`. */
 export function withLocalChoices(
   known: Choices,
-  stored: Pick<GroupSettings, 'announced' | 'mutedUntil' | 'muted'>,
+  stored: Pick<GroupSettings, 'notificationLevel' | 'mutedUntil' | 'muted'>,
   now: number,
 ): Choices {
-  const { announced, mutedUntil, muted = [] } = stored;
+  const { notificationLevel: announced, mutedUntil, muted = [] } = stored;
   const topics = { ...known.topics };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
     const isMuted = muted.includes(id);
@@ -35,6 +39,11 @@ export function withLocalChoices(
     return { ...known, topics };
   const until = mutedUntil !== undefined && { mutedUntil };
   return { mute: { announced, ...until, at: dateAfter(known.mute, now) }, topics };
+}
+
+/** A synced mute as the settings store takes it. */
+export function storedMuteOf({ announced, mutedUntil }: NonNullable<Choices['mute']>): StoredMute {
+  return { notificationLevel: announced, mutedUntil };
 }
 
 export function mergeChoices(a: Choices, b: Choices): Choices {

@@ -100,8 +100,8 @@ describe('staying in step', () => {
     await untilFinal(desktop, 'When?');
     await untilUnread(desktop, 1);
     // It is no read mark, which would reach the laptop too.
-    const { answer, readTo } = desktop.store.group(desktop.group('Choir').ref);
-    expect(readTo).toBeLessThan(answer.seq);
+    const { lastSentElsewhere, readTo } = desktop.store.group(desktop.group('Choir').ref);
+    expect(readTo).toBeLessThan(lastSentElsewhere.seq);
 
     await laptop.start();
     await untilFinal(laptop, 'When?');
@@ -165,8 +165,8 @@ describe('staying in step', () => {
     await until(() => {
       for (const app of [laptop, desktop]) {
         expect(app.texts('Choir').toSorted()).toEqual(['From the Desktop', 'From the Laptop']);
-        const { announced, muted } = app.store.group(app.group('Choir').ref) ?? {};
-        expect([announced, muted?.length]).toEqual(['calls', 2]);
+        const { notificationLevel, muted } = app.store.group(app.group('Choir').ref) ?? {};
+        expect([notificationLevel, muted?.length]).toEqual(['calls', 2]);
       }
       expect(laptop.people('Choir')).toEqual(desktop.people('Choir'));
     });

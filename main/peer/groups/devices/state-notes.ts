@@ -8,7 +8,7 @@ import { isDeepEqual } from '../../deep-equal.ts';
 import type { ReadMarks } from '../reading/read-state.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { type Choices, mergeChoices, withLocalChoices } from './choices.ts';
+import { type Choices, mergeChoices, storedMuteOf, withLocalChoices } from './choices.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
@@ -122,7 +122,7 @@ export class StateNotes {
     state.choices = mergeChoices(before, choices);
     state.told.choices = mergeChoices(state.told.choices, choices);
     const { mute, topics } = state.choices;
-    if (mute !== undefined && mute !== before.mute) store.setMute(ref, mute);
+    if (mute !== undefined && mute !== before.mute) store.setMute(ref, storedMuteOf(mute));
     for (const [topic, { isMuted }] of Object.entries(topics)) {
       if (isMuted !== (before.topics[topic]?.isMuted ?? false))
         store.muteTopic(ref, topic, isMuted);

@@ -42,8 +42,8 @@ export async function foundChat(
     await manager.leavePermanently(chat.group);
     return notReady(t.errors.notOpen);
   }
-  const friends = settings.group(via.group.ref)?.friends;
-  if (friends !== undefined) settings.setInviteReach(ref, friends);
+  const inviteReach = settings.group(via.group.ref)?.inviteReach;
+  if (inviteReach !== undefined) settings.setInviteReach(ref, inviteReach);
   // The shared group has made that choice.
   settings.updateGroupLater(ref, { isMailboxDecided: true });
   return ok(chat);

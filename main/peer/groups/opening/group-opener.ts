@@ -539,8 +539,8 @@ function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestStat
 const newRecord = {
   title: '',
   readTo: null,
-  announced: null,
+  notificationLevel: null,
   people: {},
-  compared: [],
+  verifiedKeys: [],
   diverged: false,
 } as const;

@@ -88,7 +88,7 @@ export class ReadState implements ReadStateHandlers {
    * offline, and only it knows which messages it has shown.
    */
   noteSentElsewhere({ sentAt, seq }: SentElsewhere): void {
-    this.#save({ answer: { sentAt, seq } });
+    this.#save({ lastSentElsewhere: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
@@ -117,9 +117,9 @@ export class ReadState implements ReadStateHandlers {
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { answer, readIn = {}, readTo = null } = this.#stored() ?? {};
-    if (answer !== undefined && answer.seq > after)
-      this.noteSentElsewhere({ ...answer, seq: after });
+    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#stored() ?? {};
+    if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
+      this.noteSentElsewhere({ ...lastSentElsewhere, seq: after });
     if (readTo !== null && readTo > after) this.#save({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
