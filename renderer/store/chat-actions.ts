@@ -51,10 +51,10 @@ export interface ChatActions
   readonly run: (command: UiCommand) => void;
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: Place, to: Place) => void;
-  readonly setLooking: (looking: boolean) => void;
+  readonly setViewingEnd: (isViewingEnd: boolean) => void;
   /** The user has come to the conversation, or has left it for another screen or window. */
   readonly setPresent: (isPresent: boolean) => void;
   readonly dismissNotice: () => void;
-  readonly dismissTurn: () => void;
+  readonly dismissListNotice: () => void;
   readonly retry: () => void;
 }

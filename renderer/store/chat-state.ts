@@ -120,10 +120,10 @@ export interface ListSearch {
 /** The user's read state in the conversation. */
 export interface AttentionState {
   /** The window has the focus and shows the end. */
-  readonly looking: boolean;
-  /** The last row that was visible while `looking`. */
+  readonly isViewingEnd: boolean;
+  /** The last row that was visible while `isViewingEnd`. */
   readonly seen: Place;
-  /** The first row that arrived while not `looking`; the unread divider is above it. */
+  /** The first row that arrived while not `isViewingEnd`; the unread divider is above it. */
   readonly dividerPlace: Place | null;
   /** The message at `dividerPlace` while it is pending, since its position may still change. */
   readonly dividerMessage: MessageId | null;
@@ -194,7 +194,7 @@ export interface ChatState {
   /** Null while no dialog is open. */
   readonly dialog: DialogState | null;
   /** The latest list notification for this user, until it is dismissed. */
-  readonly turn: ListNotice | null;
+  readonly listNotice: ListNotice | null;
   /** The latest non-fatal error, until it is dismissed. */
   readonly notice: PeerError | null;
 }

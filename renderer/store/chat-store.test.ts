@@ -270,11 +270,11 @@ test('the read position is reported when the user looks and sees something new',
   await settle();
   fake.emit('status-changed', status({ commit: 5, pending: 1 }));
   expect(asked(fake, 'markRead')).toEqual([]);
-  chat.actions.setLooking(true);
+  chat.actions.setViewingEnd(true);
   fake.emit('status-changed', status({ commit: 5 }));
   fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
   fake.emit('message-pending', waitingMessage('hi', { author: keyOf(2), n: 1 }));
-  chat.actions.setLooking(false);
+  chat.actions.setViewingEnd(false);
   fake.emit('rows-changed', changeTo(textRow(7, { sentAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
 });
@@ -283,7 +283,7 @@ test('an empty conversation does not report read position 0', async () => {
   const fake = createFakeBridge();
   const chat = createChatStore(fake.bridge);
   await settle();
-  chat.actions.setLooking(true);
+  chat.actions.setViewingEnd(true);
   fake.emit('rows-changed', changeTo(foundedRow()));
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 1 }]);
 });
@@ -312,11 +312,11 @@ test('an opening group is not marked read until its conversation has loaded', as
   fake.answers.snapshot = { ...endingWith(7), unread };
   fake.emit('phase-changed', openPhase());
   // The conversation still appears empty.
-  chat.actions.setLooking(true);
+  chat.actions.setViewingEnd(true);
   await settle();
   expect(chat.store.getState().attention).toMatchObject({ dividerPlace: 6, unseen: 2 });
   expect(asked(fake, 'markRead')).toEqual([]);
-  chat.actions.setLooking(true);
+  chat.actions.setViewingEnd(true);
   expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: 7 });
 });
 

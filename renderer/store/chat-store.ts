@@ -130,9 +130,9 @@ function createActions(
     markUnread: (args) => {
       const { app, attention } = store.getState();
       // The renderer counts the selected group's unread messages itself, and looking at them resets that count.
-      if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.looking) {
-        apply({ kind: 'attention-changed', looking: true });
-        apply({ kind: 'attention-changed', looking: false });
+      if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.isViewingEnd) {
+        apply({ kind: 'attention-changed', isViewingEnd: true });
+        apply({ kind: 'attention-changed', isViewingEnd: false });
       }
       return requests.markUnread(args);
     },
@@ -150,10 +150,10 @@ function createActions(
       apply({ kind: 'fields-set', listDrafts });
     },
     setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
-    dismissTurn: () => apply({ kind: 'fields-set', turn: null }),
+    dismissListNotice: () => apply({ kind: 'fields-set', listNotice: null }),
     setListSearch: (change) =>
       apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
-    setLooking: (looking) => apply({ kind: 'attention-changed', looking }),
+    setViewingEnd: (isViewingEnd) => apply({ kind: 'attention-changed', isViewingEnd }),
     setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
     openDialog: (dialog) => apply({ kind: 'fields-set', dialog }),
     dismissNotice: () => apply({ kind: 'fields-set', notice: null }),
@@ -516,14 +516,15 @@ function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>):
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
     // Missed messages count as read once their end is visible.
-    if (!attention.looking || attention.returning || attention.seen < conversation.places) return;
+    if (!attention.isViewingEnd || attention.returning || attention.seen < conversation.places)
+      return;
     const isSame =
       before.app.selected === app.selected && before.conversation.topic === conversation.topic;
-    const wasLooking = before.attention.looking && !before.attention.returning && isSame;
+    const wasViewingEnd = before.attention.isViewingEnd && !before.attention.returning && isSame;
     const isOld =
       before.attention.seen === attention.seen &&
       before.conversation.pending.length >= conversation.pending.length;
-    if (wasLooking && isOld && !before.isCached) return;
+    if (wasViewingEnd && isOld && !before.isCached) return;
     ignoreFailure(
       bridge.markRead({
         group: app.selected,

@@ -48,8 +48,8 @@ function missed(...places: readonly number[]): ChatEvent {
   return { kind: 'rows-changed', payload: { ...changeTo(...rows), missedTo: places.at(-1) ?? 0 } };
 }
 
-const lookAt: ChatEvent = { kind: 'attention-changed', looking: true };
-const lookAway: ChatEvent = { kind: 'attention-changed', looking: false };
+const lookAt: ChatEvent = { kind: 'attention-changed', isViewingEnd: true };
+const lookAway: ChatEvent = { kind: 'attention-changed', isViewingEnd: false };
 
 function texts(state: ChatState): readonly string[] {
   return Array.from({ length: rowCount(state.conversation) }, (_, i) => {
@@ -411,7 +411,7 @@ describe('phases', () => {
   test('a newly selected group starts without attention', () => {
     const app = appView({ selected: 'b' });
     const next: ChatEvent = { kind: 'snapshot-loaded', app, snapshot: snapshot() };
-    expect(after(opened(3), lookAt, next).attention).toMatchObject({ looking: false });
+    expect(after(opened(3), lookAt, next).attention).toMatchObject({ isViewingEnd: false });
   });
 
   test('own pending messages are unsent while no other member is online', () => {

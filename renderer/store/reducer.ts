@@ -68,7 +68,7 @@ type OwnEvent =
       readonly asked: readonly MessageId[];
       readonly rows: readonly Row[];
     }
-  | { readonly kind: 'attention-changed'; readonly looking: boolean }
+  | { readonly kind: 'attention-changed'; readonly isViewingEnd: boolean }
   | { readonly kind: 'visit-changed'; readonly isPresent: boolean; readonly now: number }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
@@ -89,11 +89,11 @@ type PlainField =
   | 'notice'
   | 'draftAttachments'
   | 'searching'
-  | 'turn'
+  | 'listNotice'
   | 'listDrafts';
 
 const NOTHING_SEEN: AttentionState = {
-  looking: false,
+  isViewingEnd: false,
   seen: 0,
   dividerPlace: null,
   dividerMessage: null,
@@ -133,7 +133,7 @@ const NO_GROUP = {
   destination: null,
   searching: null,
   highlightedQuery: '',
-  turn: null,
+  listNotice: null,
   notice: null,
 } as const satisfies Partial<ChatState>;
 
@@ -190,8 +190,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, notice: event.payload };
     case 'read-elsewhere':
       return applyReadElsewhere(state, event.payload);
-    case 'list-turned':
-      return { ...state, turn: event.payload };
+    case 'list-notice':
+      return { ...state, listNotice: event.payload };
     case 'saved-changed':
       return { ...state, saved: new Set(event.payload) };
     case 'message-wanted':
@@ -220,7 +220,7 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
     case 'referenced-loaded':
       return applyReferenced(state, event);
     case 'attention-changed':
-      return applyAttention(state, event.looking);
+      return applyAttention(state, event.isViewingEnd);
     case 'visit-changed':
       return { ...state, attention: withVisit(state.attention, event) };
     case 'settings-chosen':
@@ -392,13 +392,13 @@ function keptAttention(
   { attention, conversation }: ChatState,
   snapshot: GroupSnapshot,
 ): Partial<AttentionState> {
-  const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, looking } = attention;
+  const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
   const keepsDivider = isAllRead && snapshot.conversation.numbering === conversation.numbering;
   return {
     cameAt,
     leftAt,
-    looking,
+    isViewingEnd,
     ...(keepsDivider && { dividerPlace, dividerMessage, isDividerStale }),
   };
 }
@@ -511,11 +511,11 @@ function attentionAfterPending(
   incoming: readonly PendingMessageRow[],
 ): AttentionState {
   const { attention } = state;
-  const { dividerPlace, isDividerStale, looking, unseen } = attention;
+  const { dividerPlace, isDividerStale, isViewingEnd, unseen } = attention;
   const missed = incoming.find((row) => !isHistory(state, row) && isMissed(state, row.sentAt));
   const returning = attention.returning || missed !== undefined;
-  if (incoming[0] === undefined || (looking && !returning)) return attention;
-  const first = looking ? missed : incoming[0];
+  if (incoming[0] === undefined || (isViewingEnd && !returning)) return attention;
+  const first = isViewingEnd ? missed : incoming[0];
   const moves = dividerPlace === null || isDividerStale || (missed === undefined && unseen === 0);
   const divider = first !== undefined &&
     moves && { dividerMessage: first.id, isDividerStale: false };
@@ -539,9 +539,9 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
       seq <= change.missedTo || (usesMailbox(state.status) && isMissed(state, sentAt)),
   );
   const returning = attention.returning || missed !== undefined;
-  // While `looking`, live messages count as seen; a catch-up may deliver more than fits on screen.
+  // While `isViewingEnd`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =
-    attention.looking && !returning
+    attention.isViewingEnd && !returning
       ? { ...attention, seen: conversation.places }
       : {
           ...attention,
@@ -578,8 +578,8 @@ function dividerAfter(
   incoming: readonly Incoming[],
   missed: Incoming | undefined,
 ): Partial<AttentionState> {
-  const { dividerPlace, dividerMessage, isDividerStale, looking, seen, unseen } = attention;
-  const first = looking ? missed : incoming[0];
+  const { dividerPlace, dividerMessage, isDividerStale, isViewingEnd, seen, unseen } = attention;
+  const first = isViewingEnd ? missed : incoming[0];
   if (first === undefined) return {};
   if (dividerPlace !== null && !isDividerStale) {
     // The divider marks a row that the user has not seen yet.
@@ -590,12 +590,13 @@ function dividerAfter(
 }
 
 /** Viewing the end resets the unread count. The divider stays until messages arrive while the user is not looking. */
-function applyAttention(state: ChatState, looking: boolean): ChatState {
+function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
   const { attention, conversation } = state;
-  if (looking === attention.looking && !(looking && attention.returning)) return state;
-  const next: AttentionState = looking
-    ? { ...attention, looking, seen: conversation.places, returning: false, unseen: 0 }
-    : { ...attention, looking };
+  if (isViewingEnd === attention.isViewingEnd && !(isViewingEnd && attention.returning))
+    return state;
+  const next: AttentionState = isViewingEnd
+    ? { ...attention, isViewingEnd, seen: conversation.places, returning: false, unseen: 0 }
+    : { ...attention, isViewingEnd };
   return { ...state, attention: next };
 }
 

@@ -175,7 +175,7 @@ export interface ListNotice {
   readonly message: MessageId;
   readonly seq: Seq;
   readonly question: string;
-  readonly turn: ListNotification;
+  readonly event: ListNotification;
 }
 
 /** A group's most recent message. */
@@ -628,7 +628,7 @@ interface GroupEvents {
   'file-changed': FileState;
   /** The user has read on another device; this many messages are still unread. */
   'read-elsewhere': number;
-  'list-turned': ListNotice;
+  'list-notice': ListNotice;
   /** The group's saved messages. Replaces the earlier list. */
   'saved-changed': readonly MessageId[];
   'error-reported': PeerError;

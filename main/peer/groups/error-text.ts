@@ -59,7 +59,7 @@ export function mostPromisingOf(unreachable: Iterable<PeerError>): PeerError | u
 }
 
 /** The text for a rejected command. */
-export function refusalText({ code, reason }: PeerError): string {
+export function rejectionText({ code, reason }: PeerError): string {
   if (reason !== undefined) return reasonText(reason);
   if (code === 'TOO_LONG') return t.errors.textTooLong;
   return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
@@ -67,7 +67,7 @@ export function refusalText({ code, reason }: PeerError): string {
 
 /** Replaces the message of a peer's refusal with the text for the user. */
 export function localised<Value>(outcome: Result<Value, PeerError>): Result<Value, PeerError> {
-  return outcome.ok ? outcome : err({ ...outcome.error, message: refusalText(outcome.error) });
+  return outcome.ok ? outcome : err({ ...outcome.error, message: rejectionText(outcome.error) });
 }
 
 /** A refusal by the app itself. `message` is worded for the user. */

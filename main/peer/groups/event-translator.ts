@@ -55,9 +55,9 @@ export class EventTranslator {
   }
 
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
-    const answer = this.#group.readMarkSync.lastSentElsewhereIn(entries);
-    if (answer !== undefined) {
-      this.#group.readState.noteSentElsewhere(answer);
+    const sentElsewhere = this.#group.readMarkSync.lastSentElsewhereIn(entries);
+    if (sentElsewhere !== undefined) {
+      this.#group.readState.noteSentElsewhere(sentElsewhere);
       this.#group.readMarkSync.onSentElsewhere();
     }
     conversation?.addFinal(entries);
@@ -155,7 +155,7 @@ export class EventTranslator {
   onListNotice(notice: ListNotice): void {
     const stored = this.#stored;
     if (stored !== null) this.#options.notifier.onListNotice(notificationFieldsOf(stored), notice);
-    this.#options.emit({ kind: 'list-turned', payload: notice });
+    this.#options.emit({ kind: 'list-notice', payload: notice });
   }
 
   onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {

@@ -153,7 +153,7 @@ export class GroupManager {
     this.#unlisted.add(group);
     let opened = await group.opener.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
-      opened = await group.opener.open({ ...opening, identity: { ...opening.identity, port: 0 } });
+      opened = await group.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
     }
     this.#unlisted.delete(group);
     if (!opened.ok) return opened;

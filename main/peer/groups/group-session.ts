@@ -69,7 +69,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
-  /** A new group could not be opened: see {@link GroupOpener.refusal}. */
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly refused: () => void;
 }
 
@@ -159,7 +159,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Null unless the group is open. */
   get open(): OpenGroup | null {
-    return this.phase.kind === 'open' ? (this.opener.attempt?.open ?? null) : null;
+    return this.phase.kind === 'open' ? (this.opener.attempt?.openGroup ?? null) : null;
   }
 
   get #presence(): PresenceView {
@@ -229,8 +229,8 @@ export class GroupSession implements GroupHandlers {
       colours: this.#chatColours(),
       status: this.#status,
       conversation: this.conversation,
-      invite: this.opener.attempt?.opening.invite ?? '',
-      error: this.opener.refusal?.error ?? null,
+      invite: this.opener.attempt?.params.inviteLink ?? '',
+      error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#options.relaySupply ?? null) !== null,
     });
@@ -421,20 +421,20 @@ export class GroupSession implements GroupHandlers {
         this.#self = person ?? key;
         const known = { group: bytesOfHex(group), self: this.#self, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
-        const open = new OpenGroup({
+        const openGroup = new OpenGroup({
           peer,
           conversation,
           group,
           site,
           saveVerifiedKeys: (verifiedKeys) => store.updateGroupLater(this.ref, { verifiedKeys }),
         });
-        return { conversation, open };
+        return { conversation, openGroup };
       },
-      onOpened: ({ opening }, peer, hasWaited) => {
+      onOpened: ({ params }, peer, hasWaited) => {
         this.#onStatus(peer.status());
         // A direct chat was on screen before the admission, and its next message notifies.
         if (hasWaited && this.#chatColours() === undefined)
-          notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
+          notifier.onAdmitted(this.ref, inviteGroupName(params.inviteLink));
       },
       onFinal: (attempt, entries) => {
         this.#events.onFinal(attempt.conversation, entries);
@@ -524,12 +524,12 @@ export class GroupSession implements GroupHandlers {
       ...known,
       views,
       folder: store.folderOf(this.ref),
-      wasTruncated: attempt.opening.fork !== undefined,
+      wasTruncated: attempt.params.fork !== undefined,
       commit: peer.status().commit,
       readTo: this.#stored()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#stored()?.readPending,
-      answer: () => this.#stored()?.lastSentElsewhere,
+      sentElsewhere: () => this.#stored()?.lastSentElsewhere,
       isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
       activeAt: this.#stored()?.activeAt,
       joinedAt: () => this.#stored()?.joinedAt ?? wallNow(),

@@ -184,14 +184,14 @@ test('a deletion by another author is ignored', () => {
 });
 
 test('a list event notifies like a mention, also at the mentions-only level', () => {
-  const turn = {
+  const notice = {
     message: 'm1',
     seq: 7,
     question: 'Who **rides**?',
-    turn: { kind: 'seated', label: 'Car' },
+    event: { kind: 'seated', label: 'Car' },
   } as const;
-  notifier.onListNotice({ ...news, notificationLevel: 'calls' }, turn);
-  notifier.onListNotice({ ...news, group: 'club', notificationLevel: 'off' }, turn);
+  notifier.onListNotice({ ...news, notificationLevel: 'calls' }, notice);
+  notifier.onListNotice({ ...news, group: 'club', notificationLevel: 'off' }, notice);
   expect(story).toEqual(['Lake weekend | You have moved up and have a seat: Who rides? – Car']);
 });
 

@@ -142,11 +142,11 @@ export class Notifier {
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
   onListNotice(
     list: Pick<NotifiableMessage, 'group' | 'title' | 'notificationLevel'>,
-    { message, question, turn }: ListNotice,
+    { message, question, event }: ListNotice,
   ): void {
-    const text = describeListNotification(turn, question);
-    const event = { ...list, message, author: '', by: '', text };
-    this.onMessage({ ...event, isMention: true, isMissed: false });
+    const text = describeListNotification(event, question);
+    const notifiable = { ...list, message, author: '', by: '', text };
+    this.onMessage({ ...notifiable, isMention: true, isMissed: false });
   }
 
   /** Notifies of a join request from the local network. */

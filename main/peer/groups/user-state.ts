@@ -140,11 +140,11 @@ export class UserState implements GroupListener {
 
   /** Removes the card of a group that has refused a device link. */
   onRefused(group: GroupSession): void {
-    const { refusal } = group.opener;
-    const link = refusal?.deviceLink ?? null;
-    if (refusal === null || link === null) return;
+    const { failure } = group.opener;
+    const link = failure?.deviceLink ?? null;
+    if (failure === null || link === null) return;
     void this.#manager.drop(group);
-    this.devices.onRefused(link, refusal.error);
+    this.devices.onRefused(link, failure.error);
     void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onRefused(link));
   }
 

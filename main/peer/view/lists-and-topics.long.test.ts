@@ -134,7 +134,7 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   const log = story([1], ...before, removal, ben.picks(list, 2));
   expect(view.applyEntries(log.slice(4, 5), SEEN, decided)).toEqual([2]);
   expect(view.listNotificationsFor(cleo.key, [2], 4)).toEqual([
-    { message: list.id, seq: 2, question: 'Who drives?', turn: { kind: 'seated', label: 'Car' } },
+    { message: list.id, seq: 2, question: 'Who drives?', event: { kind: 'seated', label: 'Car' } },
   ]);
   view.applyEntries(log.slice(5), SEEN, decided);
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);

@@ -26,13 +26,13 @@ export class UnreadRows {
    * replies.
    */
   find(
-    { after, answer, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
+    { after, sentElsewhere, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
     limit = UNREAD_MAX,
   ): readonly UnreadRecord[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
-      answerSeq: answer?.seq ?? 0,
-      answerAt: answer?.sentAt ?? 0,
+      sentElsewhereSeq: sentElsewhere?.seq ?? 0,
+      sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       self: keyBytes(self),
       except: ids,
       from: this.#placeOf(after + 1),
@@ -59,7 +59,7 @@ function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN} AND NOT ${isBy('@self')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
-            AND (seq > @answerSeq OR sent_at >= @answerAt)`;
+            AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
 function prepare(db: SqlDatabase) {

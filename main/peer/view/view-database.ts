@@ -295,8 +295,8 @@ export class ViewDatabase {
       if (record === undefined) return [];
       const [before, now] = [this.#read(record, since), this.#read(record)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
-      const turn = listNotificationFor(self, now.author, { before: before.list, now: now.list });
-      return turn === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, turn }];
+      const event = listNotificationFor(self, now.author, { before: before.list, now: now.list });
+      return event === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, event }];
     });
   }
 

@@ -159,7 +159,7 @@ export interface SentElsewhere {
 
 /** Defines which messages are unread. */
 export interface UnreadQuery {
-  readonly answer?: SentElsewhere | undefined;
+  readonly sentElsewhere?: SentElsewhere | undefined;
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */

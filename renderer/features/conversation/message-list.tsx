@@ -78,7 +78,7 @@ export function MessageList(props: MessageListProps) {
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { dividerPlace, returning, unseen } = useChat((state) => state.attention);
-  const { setLooking, setPresent } = useActions();
+  const { setViewingEnd, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const list = useList(conversation, returning ? dividerPlace : null);
@@ -96,8 +96,8 @@ function NumberedList(props: MessageListProps) {
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
     // Missed messages that just arrived may already extend beyond the viewport.
-    if (!isMoving) setLooking(focused && atEnd && (!returning || showsEnd()));
-  }, [atEnd, focused, isMoving, returning, setLooking, showsEnd]);
+    if (!isMoving) setViewingEnd(focused && atEnd && (!returning || showsEnd()));
+  }, [atEnd, focused, isMoving, returning, setViewingEnd, showsEnd]);
   useEffect(() => {
     if (!isOpening) setOpened(true);
   }, [isOpening]);

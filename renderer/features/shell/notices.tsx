@@ -100,12 +100,12 @@ function StaleNotice() {
 
 /** Reports a list's last seat being taken, or the user moving up in it, since the list may be scrolled out of view. */
 function TurnNotice() {
-  const { dismissTurn, goTo } = useActions();
-  const news = useChat((state) => state.turn);
+  const { dismissListNotice, goTo } = useActions();
+  const news = useChat((state) => state.listNotice);
   if (news === null) return null;
 
   function show(seq: number): void {
-    dismissTurn();
+    dismissListNotice();
     goTo(seq);
   }
 
@@ -113,11 +113,11 @@ function TurnNotice() {
     <Banner kind="turn">
       <div className="notice notice-news" role="status">
         <ListChecks size={16} aria-hidden />
-        <p>{describeListNotification(news.turn, news.question)}</p>
+        <p>{describeListNotification(news.event, news.question)}</p>
         <button type="button" className="button" onClick={() => show(news.seq)}>
           {t.lists.show}
         </button>
-        <DismissButton onClick={dismissTurn} />
+        <DismissButton onClick={dismissListNotice} />
       </div>
     </Banner>
   );

@@ -235,7 +235,7 @@ export class BrowserHost {
     await this.#shown;
     const opener = this.#manager.get(ref)?.opener;
     if (this.#session.selected !== ref) this.#session.select(ref);
-    await (opener?.isIdle === true ? opener.reopen() : opener?.attempt?.opened);
+    await (opener?.isIdle === true ? opener.reopen() : opener?.attempt?.started);
     return null;
   }
 

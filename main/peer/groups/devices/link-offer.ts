@@ -11,7 +11,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
-import { refusalText, notReady } from '../error-text.ts';
+import { rejectionText, notReady } from '../error-text.ts';
 import {
   type DeviceNote,
   type DeviceProfile,
@@ -62,7 +62,7 @@ export class LinkOffer {
     });
     const until = wallNow() + PAIRING_MS;
     const link = opened.ok ? await this.#makeLink(opened.value, until) : opened;
-    if (!link.ok) return this.#fail(refusalText(link.error));
+    if (!link.ok) return this.#fail(rejectionText(link.error));
     const page = await prefix();
     if (!page.ok) return this.#fail(page.error.message);
     if (this.#hasEnded) return;
@@ -107,7 +107,7 @@ export class LinkOffer {
   }
 
   #onEvent(event: PeerEvent): void {
-    if (event.kind === 'error' && event.error.fatal) this.#fail(refusalText(event.error));
+    if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));
   }
 
   #onNote(note: DeviceNote, author: PeerKey): void {

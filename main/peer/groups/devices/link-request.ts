@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { refusalText } from '../error-text.ts';
+import { rejectionText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
@@ -151,7 +151,7 @@ export class LinkRequest {
   }
 
   #onError(error: PeerError): void {
-    this.#fail(hasEnded(error.code) ? t.devices.request.expired : refusalText(error));
+    this.#fail(hasEnded(error.code) ? t.devices.request.expired : rejectionText(error));
   }
 
   #fail(message: string): void {

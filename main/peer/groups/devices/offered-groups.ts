@@ -111,7 +111,7 @@ export class OfferedGroups {
     const requested = { id: null, name, host, port: 0 };
     const route = { seeds: [], invite, code: null, isDevice: true };
     const opening = joinParams(requested, route);
-    store.rememberJoin({ ref, ...requested, ...route, pickedId: opening.identity.id });
+    store.rememberJoin({ ref, ...requested, ...route, pickedId: opening.profile.id });
     deviceStore.group(ref).offeredBy = offeredBy;
     this.#spend(link);
     deviceStore.save();

@@ -84,7 +84,7 @@ export async function joinChat(
   const entered = await manager.enter(ref, opening, true);
   if (!entered.ok) return notReady(entered.error.message);
   if (settings.group(ref) === null) {
-    settings.rememberJoin({ ref, ...wished, ...through, pickedId: opening.identity.id });
+    settings.rememberJoin({ ref, ...wished, ...through, pickedId: opening.profile.id });
   }
   if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
   return ok(ref);

@@ -3,7 +3,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import { type FatalCode, type PeerError, requiresRejoin } from '../../../../shared/model.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import { nameError } from '../../node/peer-options.ts';
-import { refusalText } from '../error-text.ts';
+import { rejectionText } from '../error-text.ts';
 import { endsGroup, type FormContext, formErrorFor } from './form-errors.ts';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
@@ -97,11 +97,15 @@ test.each([
   ['Ä'.repeat(33), 'too long. Choose'],
   ['a\tb', 'nobody can read'],
 ])('a new name is refused with the specific reason (%#)', (name, words) => {
-  expect(refusalText({ code: 'BAD_COMMAND', fatal: false, ...nameError(name)! })).toContain(words);
+  expect(rejectionText({ code: 'BAD_COMMAND', fatal: false, ...nameError(name)! })).toContain(
+    words,
+  );
 });
 
 test('the text for a rejected command follows its reason, not its English message', () => {
   const rejected = { code: 'BAD_COMMAND', message: 'that topic is closed', fatal: false } as const;
-  expect(refusalText(rejected)).toBe(t.errors.notPossible);
-  expect(refusalText({ ...rejected, message: '', reason: 'topic-closed' })).toBe(t.topics.isClosed);
+  expect(rejectionText(rejected)).toBe(t.errors.notPossible);
+  expect(rejectionText({ ...rejected, message: '', reason: 'topic-closed' })).toBe(
+    t.topics.isClosed,
+  );
 });

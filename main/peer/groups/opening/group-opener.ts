@@ -72,7 +72,7 @@ export interface GroupOpenerListener {
     peer: PeerHandle,
     ready: PeerReadyEvent,
     fail: (error: PeerError) => void,
-  ) => { readonly conversation: Conversation; readonly open: OpenGroup };
+  ) => { readonly conversation: Conversation; readonly openGroup: OpenGroup };
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (
     attempt: Readonly<OpeningAttempt>,
@@ -85,7 +85,7 @@ export interface GroupOpenerListener {
   /** A non-fatal error, worded for the user. */
   readonly onWarning: (warning: PeerError) => void;
   readonly onPhase: (phase: GroupPhase) => void;
-  /** A new group could not be opened: see {@link GroupOpener.refusal}. */
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onRefused: () => void;
   readonly onLeaving: (peer: PeerHandle) => void;
 }
@@ -102,14 +102,14 @@ export type PeerReadyEvent = Extract<PeerEvent, { kind: 'ready' }>;
 
 /** One attempt to open the group. */
 export interface OpeningAttempt {
-  readonly opening: OpenParams;
+  readonly params: OpenParams;
   /** Settles once the peer has started, or failed to. */
-  opened: Promise<unknown>;
+  started: Promise<unknown>;
   peer: PeerHandle | null;
   ready: PeerReadyEvent | null;
   /** Set together with `commands` once the peer is ready. */
   conversation: Conversation | null;
-  open: OpenGroup | null;
+  openGroup: OpenGroup | null;
   /** A fatal error has been reported. */
   failed: boolean;
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
@@ -151,7 +151,7 @@ export class GroupOpener {
   #attempt: OpeningAttempt | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
   #offeredFork: Uint8Array | null = null;
-  #refusal: OpenFailure | null = null;
+  #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #leaving: Promise<unknown> = Promise.resolve();
 
@@ -166,8 +166,8 @@ export class GroupOpener {
   }
 
   /** Why a new group could not be opened, for the form to show; otherwise null. */
-  get refusal(): OpenFailure | null {
-    return this.#refusal;
+  get failure(): OpenFailure | null {
+    return this.#failure;
   }
 
   /** No attempt has been made yet. */
@@ -177,7 +177,7 @@ export class GroupOpener {
 
   /** The current attempt's form values, to prefill the form again. */
   get prefill(): Prefill | null {
-    return this.#attempt === null ? null : prefillOf(this.#attempt.opening);
+    return this.#attempt === null ? null : prefillOf(this.#attempt.params);
   }
 
   /** Null before the first attempt, and after the group was left or has ended. */
@@ -186,14 +186,14 @@ export class GroupOpener {
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
-  open(opening: OpenParams): Promise<Result<null, FormError>> {
+  open(params: OpenParams): Promise<Result<null, FormError>> {
     const attempt: OpeningAttempt = {
-      opening,
-      opened: Promise.resolve(),
+      params,
+      started: Promise.resolve(),
       peer: null,
       ready: null,
       conversation: null,
-      open: null,
+      openGroup: null,
       failed: false,
       isShown: false,
       earlyError: null,
@@ -204,12 +204,12 @@ export class GroupOpener {
       unreachable: new Map(),
     };
     this.#attempt = attempt;
-    this.#refusal = null;
+    this.#failure = null;
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
-    const opened = this.#start(attempt);
-    attempt.opened = opened;
-    return opened;
+    const started = this.#start(attempt);
+    attempt.started = started;
+    return started;
   }
 
   /** Forks the group without members who never return, or follows another member's fork. */
@@ -241,14 +241,14 @@ export class GroupOpener {
 
   async #leaveGroupOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
     if (attempt === null) return;
-    const { opened, open, peer, ready } = attempt;
+    const { started, openGroup, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
-    if (peer === null) return withTimeout(opened, LEAVE_MAX_MS);
+    if (peer === null) return withTimeout(started, LEAVE_MAX_MS);
     if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
     const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
-      Promise.all([open?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
+      Promise.all([openGroup?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
       LEAVE_MAX_MS,
     );
     this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
@@ -264,7 +264,7 @@ export class GroupOpener {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { anywhere, fork, groupName, identity, invite, code, seeds } = attempt.opening;
+    const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
     const { earlyFor, store, log, openPeerHandle, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
@@ -273,21 +273,21 @@ export class GroupOpener {
     const opened = await openPeerHandle(
       {
         data,
-        ...identity,
+        ...profile,
         anywhere,
         groupName,
-        invite,
+        invite: inviteLink,
         code,
         seeds,
-        ...(attempt.opening.isDevice === true && { invite: null, deviceLink: invite }),
+        ...(attempt.params.isDevice === true && { invite: null, deviceLink: inviteLink }),
         log,
         onFinal,
         onHolders,
         presence,
         staysReadable: true,
-        ...(invite !== null && { early: earlyFor(invite) }),
+        ...(inviteLink !== null && { early: earlyFor(inviteLink) }),
         ...(fork && { fork }),
-        ...(attempt.opening.isChat === true && { isChat: true }),
+        ...(attempt.params.isChat === true && { isChat: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
     );
@@ -315,9 +315,9 @@ export class GroupOpener {
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
-  #becomeJoining({ ban, mail, obstacle, opening, teaser }: OpeningAttempt): void {
-    const { invite, target } = opening;
-    const invited = invite !== null && { invited: inviteSummary(invite) };
+  #becomeJoining({ ban, mail, obstacle, params, teaser }: OpeningAttempt): void {
+    const { inviteLink, target } = params;
+    const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
     // While the request goes by mail, unreachable members are no obstacle.
     const progress =
       ban ?? (mail === null ? obstacle : { notice: null, mail, ...(teaser && { teaser }) });
@@ -378,7 +378,7 @@ export class GroupOpener {
       // The DHT route answers later than a local address that leads to an unrelated host.
       if (
         leadsToWrongHost(error.deadEnd) &&
-        inviteSeeds(attempt.opening.invite).some(hasDhtAddress)
+        inviteSeeds(attempt.params.inviteLink).some(hasDhtAddress)
       )
         return;
       attempt.unreachable.set(error.about ?? '', error);
@@ -406,10 +406,10 @@ export class GroupOpener {
   }
 
   #onEnd(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.opening.hasChosenId;
+    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.hasChosenId;
     if (isRandomIdTaken) return this.#retryWith(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
-    if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.opening.identity.id);
+    if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.params.profile.id);
     return this.#fail(attempt, error);
   }
 
@@ -418,17 +418,17 @@ export class GroupOpener {
    * peer keeps its own messages, and the window keeps its content meanwhile.
    */
   async #retryWith(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
-    const { conversation, opening, peer } = attempt;
-    this.#options.log.info('another-id', { id: opening.identity.id });
+    const { conversation, params, peer } = attempt;
+    this.#options.log.info('another-id', { id: params.profile.id });
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
     if (this.#attempt !== attempt) return ok(null);
-    const identity = { ...opening.identity, id, name: null };
-    return this.open({ ...opening, identity });
+    const profile = { ...params.profile, id, name: null };
+    return this.open({ ...params, profile });
   }
 
   /** Ends an attempt after a fatal error. Of a new group only the error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const { opening } = attempt;
+    const { params } = attempt;
     const isWanted = this.#attempt === attempt;
     const known = this.#stored() !== null;
     if (isWanted) {
@@ -437,17 +437,17 @@ export class GroupOpener {
       if (known) this.#setPhase({ kind: 'ended', error });
     }
     await this.#untilEnded(this.#discard(attempt));
-    const { host, port } = opening.identity;
+    const { host, port } = params.profile;
     const isTaken = error.code === 'PORT_IN_USE';
     const free = isTaken ? await network.nextFreePort(host, port + 1) : null;
-    const asked = { byInvite: opening.invite !== null, withCode: opening.code !== null, known };
-    const formError = formErrorFor(error, opening.identity, asked, free);
+    const asked = { byInvite: params.inviteLink !== null, withCode: params.code !== null, known };
+    const formError = formErrorFor(error, params.profile, asked, free);
     if (isWanted && !known) {
       this.#phase = { kind: 'ended', error };
-      this.#refusal = {
+      this.#failure = {
         error: formError,
-        prefill: prefillOf(opening),
-        deviceLink: opening.isDevice === true ? opening.invite : null,
+        prefill: prefillOf(params),
+        deviceLink: params.isDevice === true ? params.inviteLink : null,
       };
       this.#listener.onRefused();
     }
@@ -463,7 +463,7 @@ export class GroupOpener {
     // A greeting can be final before it is accepted here, and would then also stay in the pending list.
     await peer.latestInstance.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
-    if (attempt.opening.fork !== undefined) this.#listener.onForked(peer.status().commit);
+    if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#stored();
     if (stored !== null && stored.group !== group) {
       // The data folder was empty, so the peer has founded a new group in it.
@@ -472,11 +472,11 @@ export class GroupOpener {
       return;
     }
     const openedAt = wallNow();
-    const { open, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
+    const { openGroup, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
       this.#onFatal(attempt, error),
     );
     attempt.conversation = conversation;
-    attempt.open = open;
+    attempt.openGroup = openGroup;
     await conversation.begin(peer.latestInstance.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(
@@ -484,7 +484,7 @@ export class GroupOpener {
     );
     if (attempt !== this.#attempt || attempt.failed) return;
     const name =
-      attempt.opening.identity.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
+      attempt.params.profile.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
     const self: PeerProfile = { id, name, host, port };
     this.#options.store.rememberGroup({
       // The user may have muted or pinned the group while it was opening.
@@ -500,7 +500,7 @@ export class GroupOpener {
     });
     this.#options.log.info('group-open', { group, id, port });
     const hasWaited =
-      stored === null && this.#phase.kind === 'joining' && attempt.opening.isDevice !== true;
+      stored === null && this.#phase.kind === 'joining' && attempt.params.isDevice !== true;
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();

@@ -1,6 +1,6 @@
 /**
  * Builds the parameters for opening a group: to start one, join one or reopen a stored one. They give the peer's
- * identity, its listen address and how to reach the members. Pure except for random ids.
+ * profile, its listen address and how to reach the members. Pure except for random ids.
  */
 import type {
   PeerProfile,
@@ -20,8 +20,10 @@ import type { JoinRoute } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 /** How a group is to be opened. */
-export interface OpenParams extends JoinRoute {
-  readonly identity: Omit<PeerProfile, 'name'> & {
+export interface OpenParams extends Omit<JoinRoute, 'invite'> {
+  /** The invite link to join with, or a device link if `isDevice`; null without one. */
+  readonly inviteLink: string | null;
+  readonly profile: Omit<PeerProfile, 'name'> & {
     /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
   };
@@ -49,14 +51,14 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
   readonly fork?: ForkRequest;
 }
 
-const alone = { seeds: [], invite: null, code: null, groupName: null } as const;
+const alone = { seeds: [], inviteLink: null, code: null, groupName: null } as const;
 
 /** Founds a new group. */
 export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
     ...alone,
     anywhere: null,
-    identity: { ...requested, id: requested.id ?? FOUNDER_ID },
+    profile: { ...requested, id: requested.id ?? FOUNDER_ID },
     hasChosenId: requested.id !== null,
     groupName: groupName === '' ? null : groupName,
     target: t.joining.yourGroup,
@@ -64,13 +66,14 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
 }
 
 /** Joins an existing group. */
-export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams {
-  const seeds = [...route.seeds, ...inviteSeeds(route.invite)];
+export function joinParams(requested: NewIdentity, { invite, ...route }: JoinRoute): OpenParams {
+  const seeds = [...route.seeds, ...inviteSeeds(invite)];
   return {
     ...route,
+    inviteLink: invite,
     groupName: null,
     anywhere: null,
-    identity: { ...requested, id: requested.id ?? randomJoinerId() },
+    profile: { ...requested, id: requested.id ?? randomJoinerId() },
     hasChosenId: requested.id !== null,
     // A DHT address is a public key, which means nothing to the user.
     target: (seeds.some(hasDhtAddress) ? undefined : seeds[0]) ?? t.joining.anInvitation,
@@ -97,12 +100,12 @@ export function reopenParams(
   const { host, id } = stored;
   // Port 0 means the stored port, or a free one if that is in use. The members learn the new address when this peer
   // dials them.
-  const identity = { id, name: null, host, port: 0, ...asked };
+  const profile = { id, name: null, host, port: 0, ...asked };
   return {
     ...alone,
     anywhere: anywhere ?? null,
     seeds,
-    identity,
+    profile,
     hasChosenId: false,
     target: t.joining.yourGroup,
     ...(fork && { fork }),
@@ -110,15 +113,15 @@ export function reopenParams(
 }
 
 /** The values that the user entered, to prefill the form again. */
-export function prefillOf({ hasChosenId, identity, invite, isDevice }: OpenParams): Prefill {
-  const { host, id, name, port } = identity;
+export function prefillOf({ hasChosenId, profile, inviteLink, isDevice }: OpenParams): Prefill {
+  const { host, id, name, port } = profile;
   const requested = {
     id: hasChosenId ? id : null,
     name: name ?? '',
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...requested, invite: isDevice === true ? '' : (invite ?? '') };
+  return { ...requested, invite: isDevice === true ? '' : (inviteLink ?? '') };
 }
 
 /** Parses an invite link or a device link; null if it is malformed. */

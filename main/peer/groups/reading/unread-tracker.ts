@@ -33,7 +33,7 @@ export interface UnreadTrackerOptions {
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The newest final text that the user has written on another device. */
-  readonly answer?: () => SentElsewhere | undefined;
+  readonly sentElsewhere?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */
   readonly isSentElsewhere?: (message: PendingMessage) => boolean;
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
@@ -244,7 +244,7 @@ export class UnreadTracker {
     const { topics, ...readState } = this.#options.topicReadState();
     const query = {
       after: this.newAfter,
-      answer: this.#pendingSentElsewhere ?? this.#options.answer?.(),
+      sentElsewhere: this.#pendingSentElsewhere ?? this.#options.sentElsewhere?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(

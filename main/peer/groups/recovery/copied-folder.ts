@@ -7,7 +7,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../node/membership/rekey.ts';
 import type { GroupSession } from '../group-session.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { refusalText, notReady } from '../error-text.ts';
+import { rejectionText, notReady } from '../error-text.ts';
 
 export async function rekeyCopy(
   group: GroupSession,
@@ -21,7 +21,7 @@ export async function rekeyCopy(
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await group.opener.leave();
   const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
-  if (!id.ok) return notReady(refusalText(id.error));
+  if (!id.ok) return notReady(rejectionText(id.error));
   settings.rememberGroup({ ...stored, id: id.value });
   return ok(null);
 }

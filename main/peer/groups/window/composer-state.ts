@@ -137,7 +137,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     group: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
     const early = group.phase.kind === 'open' ? [] : this.#options.store.early(earlyKeyOf(group));
-    const earlyAuthor = group.opener.attempt?.opening.identity.name ?? '';
+    const earlyAuthor = group.opener.attempt?.params.profile.name ?? '';
     return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early, earlyAuthor }) };
   }
 

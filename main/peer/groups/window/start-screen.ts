@@ -191,8 +191,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Returns to the form after a failed join, with the error at its field. */
   backToForm(group: GroupSession): void {
-    const { refusal } = group.opener;
-    if (refusal !== null) this.showForm(refusal.prefill, refusal.error);
+    const { failure } = group.opener;
+    if (failure !== null) this.showForm(failure.prefill, failure.error);
     void this.#options.manager.drop(group);
   }
 
@@ -224,7 +224,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const joined = await this.#enter(opening, ref);
     if (joined.ok) this.#endJoins(route.invite);
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    const picked = inviteHasRelays(route.invite) && { pickedId: opening.identity.id };
+    const picked = inviteHasRelays(route.invite) && { pickedId: opening.profile.id };
     if (isJoining) store.rememberJoin({ ref, ...requested, ...route, ...picked });
     return joined;
   }
@@ -243,7 +243,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     ref = this.#options.store.newRef(),
   ): Promise<Result<null, FormError>> {
     const before = this.#window.selected;
-    const { port } = opening.identity;
+    const { port } = opening.profile;
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const isAnyPort = port === this.#view.proposed.port && port !== this.#options.prefill.port;
     const entered = await this.#options.manager.enter(ref, opening, isAnyPort);

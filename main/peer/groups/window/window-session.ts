@@ -213,7 +213,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const { store, manager } = this.#options;
     const group = ref === null ? null : manager.get(ref);
     if ((ref !== null && group === null) || manager.hasEnded) return;
-    if (group !== null && group.opener.refusal !== null) {
+    if (group !== null && group.opener.failure !== null) {
       this.startScreen.backToForm(group);
       return;
     }
