@@ -27,7 +27,7 @@ import {
 import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
-import { isErasedOrHidden, type Place, type Row } from '../../../shared/view/row.ts';
+import type { Place, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';

@@ -1,4 +1,4 @@
-/** The warnings about the app's damaged files, until the user dismisses them. Some come before there is a window. */
+/** The warnings about the app's damaged files, until the user dismisses them. Some are reported before any window exists. */
 import type { PeerError } from '../../../shared/model.ts';
 
 export class DamageReports {

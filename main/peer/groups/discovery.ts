@@ -51,8 +51,8 @@ export class AppDiscovery {
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  #waiting: readonly PendingJoinRequest[] = [];
-  #asked: NearbyView['asked'] = null;
+  #joinRequests: readonly PendingJoinRequest[] = [];
+  #ownRequest: NearbyView['asked'] = null;
   #abort = new AbortController();
   #nearby: LocalDiscovery | null = null;
   #isNeeded: boolean;
@@ -114,14 +114,14 @@ export class AppDiscovery {
   }
 
   view(): NearbyView {
-    const [first] = this.#waiting;
+    const [first] = this.#joinRequests;
     return {
       groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({
         id,
         name: sanitizeLine(name),
       })),
       search: this.#search,
-      asked: this.#asked,
+      asked: this.#ownRequest,
       visible: [...this.#visible].map(([group, { until }]) => ({ group, until })),
       asker:
         first === undefined
@@ -169,21 +169,21 @@ export class AppDiscovery {
 
   /** Accepts or refuses a pending join request. */
   answer(id: number, isAccepted: boolean): void {
-    this.#waiting.find((each) => each.id === id)?.answer(isAccepted);
+    this.#joinRequests.find((each) => each.id === id)?.answer(isAccepted);
   }
 
   async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
-    if (this.#waiting.length >= REQUESTS_MAX || !this.#requestLimit.tryTake(performance.now()))
+    if (this.#joinRequests.length >= REQUESTS_MAX || !this.#requestLimit.tryTake(performance.now()))
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
     this.#options.asked(group, sanitizeLine(asker.name));
     const isAccepted = await new Promise<boolean>((answer) => {
-      this.#waiting = [...this.#waiting, { id, group, asker, answer }];
+      this.#joinRequests = [...this.#joinRequests, { id, group, asker, answer }];
       void asker.gone.then(() => answer(false));
       this.#options.changed();
     });
-    this.#waiting = this.#waiting.filter((each) => each.id !== id);
+    this.#joinRequests = this.#joinRequests.filter((each) => each.id !== id);
     this.#options.changed();
     return isAccepted ? this.#options.inviteTo(group) : null;
   }
@@ -196,7 +196,7 @@ export class AppDiscovery {
     if (group === undefined) return;
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
-      this.#asked = { id, name: sanitizeLine(group.name), number, state };
+      this.#ownRequest = { id, name: sanitizeLine(group.name), number, state };
       this.#options.changed();
     };
     report('waiting');
@@ -216,7 +216,7 @@ export class AppDiscovery {
   cancelRequest(): void {
     this.#abort.abort();
     this.#abort = new AbortController();
-    this.#asked = null;
+    this.#ownRequest = null;
     this.#options.changed();
   }
 }

@@ -65,12 +65,12 @@ export function rejectionText({ code, reason }: PeerError): string {
   return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
 }
 
-/** Replaces the message of a peer's refusal with the text for the user. */
+/** Replaces the message of a rejected command's error with the text for the user. */
 export function localised<Value>(outcome: Result<Value, PeerError>): Result<Value, PeerError> {
   return outcome.ok ? outcome : err({ ...outcome.error, message: rejectionText(outcome.error) });
 }
 
-/** A refusal by the app itself. `message` is worded for the user. */
+/** A rejection by the app itself, rather than by the peer. `message` is worded for the user. */
 export function notReady(message: string): Result<never, PeerError> {
   return err({ code: 'NOT_READY', message, fatal: false });
 }

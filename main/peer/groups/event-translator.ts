@@ -62,7 +62,7 @@ export class EventTranslator {
     }
     conversation?.addFinal(entries);
     this.#noteAuthors(entries);
-    this.#noteWriting(entries.filter(({ kind }) => kind === 'message'));
+    this.#noteLastSeen(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
     if (own !== undefined) this.#noteOrdered({ seq: own.seq });
   }
@@ -90,7 +90,7 @@ export class EventTranslator {
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
     const { author, id, n } = event.message;
     if (n !== null) this.#noteAuthors([event.message]);
-    this.#noteWriting([event.message]);
+    this.#noteLastSeen([event.message]);
     const status = this.#group.lastStatus;
     if (n !== null && status !== null && author === selfOf(status))
       this.#noteOrdered({ ids: [id] });
@@ -127,7 +127,7 @@ export class EventTranslator {
   }
 
   /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
-  #noteWriting(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+  #noteLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#group.lastStatus?.key)

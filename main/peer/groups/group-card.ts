@@ -101,7 +101,7 @@ export function ownMemberOf({ key, members }: PeerStatus): MemberEntry | null {
 
 /**
  * The title of a group. An unnamed group is titled with the other members' names; null while no other
- * member is known. A window shows equal names `once`; files and stored data have `each`.
+ * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
  */
 export function groupTitleOf(
   status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,

@@ -6,7 +6,7 @@ import { files } from '#platform/files';
 import type { Logger } from '../logger.ts';
 
 /** The suffix of folders marked for deletion, and of no others. */
-const asideEnding = '.left';
+const DELETION_SUFFIX = '.left';
 
 /** Removes a folder recursively, and logs a failure. */
 export async function removeFolder(folder: string, log: Logger): Promise<void> {
@@ -21,7 +21,7 @@ export async function removeFolder(folder: string, log: Logger): Promise<void> {
  * Marks a folder for deletion by renaming it, so that it is removed by the next start at the latest. Returns its path.
  */
 export async function markFolderForDeletion(folder: string): Promise<string> {
-  const aside = `${folder}${asideEnding}`;
+  const aside = `${folder}${DELETION_SUFFIX}`;
   try {
     await files.rename(folder, aside);
     return aside;
@@ -34,7 +34,7 @@ export async function markFolderForDeletion(folder: string): Promise<string> {
 /** Removes the subfolders of `folders` that are marked for deletion. */
 export async function removeMarkedFolders(folders: string, log: Logger): Promise<void> {
   const entries = await files.list(folders).catch(() => []);
-  for (const { name } of entries.filter((one) => one.name.endsWith(asideEnding))) {
+  for (const { name } of entries.filter((one) => one.name.endsWith(DELETION_SUFFIX))) {
     await removeFolder(files.join(folders, name), log);
   }
 }

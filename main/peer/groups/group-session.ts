@@ -88,7 +88,7 @@ export class GroupSession implements GroupHandlers {
   /** The user's person; null until the peer is ready. */
   #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
-  /** Only for a direct chat. They outlast its stored join. */
+  /** A direct chat's colours, cached here because the stored join that holds them may be removed first. */
   #colours: ChatColours | undefined;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */

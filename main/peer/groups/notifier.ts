@@ -86,7 +86,7 @@ export class Notifier {
   /** The messages that wait for another of the user's devices, by group. */
   readonly #held = new Map<GroupRef, Batch>();
   /** Where the user has last read anything; null before that. */
-  #readAt: 'here' | 'elsewhere' | null = null;
+  #lastReadWhere: 'here' | 'elsewhere' | null = null;
   /** The messages whose text a notification currently shows, by group; the key null is the summary. */
   readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
 
@@ -109,7 +109,7 @@ export class Notifier {
       this.#missed.set(incoming.message, incoming);
       return;
     }
-    const isInUse = this.#readAt === null ? isFocused() : this.#readAt === 'here';
+    const isInUse = this.#lastReadWhere === null ? isFocused() : this.#lastReadWhere === 'here';
     if (incoming.hasOtherDeviceOnline === true && !isInUse) {
       this.#hold(incoming);
       return;
@@ -180,7 +180,7 @@ export class Notifier {
 
   /** Clears a group's notifications because the user has read it, on this device or on another. */
   onRead(group: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
-    this.#readAt = where;
+    this.#lastReadWhere = where;
     this.#held.delete(group);
     for (const [id, incoming] of this.#missed ?? [])
       if (incoming.group === group) this.#missed?.delete(id);

@@ -26,7 +26,7 @@ const TYPING_REFRESH_MS = 3_000;
 /** A typing indicator expires after this long without a refresh, milliseconds. */
 const TYPING_EXPIRY_MS = 6_000;
 /** Minimum interval between the user's read receipts, milliseconds. */
-const READ_MS = 1_000;
+const RECEIPT_INTERVAL_MS = 1_000;
 /** Granularity of last-seen times, milliseconds: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
 
@@ -62,7 +62,7 @@ export class PresenceTracker {
   /** Members who are typing, each with its expiry timer. */
   readonly #typing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, LastKnownMember>;
-  #here: ReadonlySet<PeerKey> = new Set();
+  #connected: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #online: readonly PeerKey[] = [];
   /** The last read receipt that was sent, as JSON. */
@@ -78,8 +78,8 @@ export class PresenceTracker {
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
     for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
-      this.#note(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
-      if (activeAt > now) this.#note(key, { activeAt: now });
+      this.#update(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
+      if (activeAt > now) this.#update(key, { activeAt: now });
     }
   }
 
@@ -121,7 +121,7 @@ export class PresenceTracker {
   /** Handles a member's presence frame. */
   receive(who: PeerKey, presence: Presence): void {
     if (presence.kind === 'has-read') {
-      this.#note(who, { readTo: presence.seq });
+      this.#update(who, { readTo: presence.seq });
       this.#notePendingReads(who, presence.pending ?? []);
       this.#options.remember(Object.fromEntries(this.#people));
       this.#options.changed();
@@ -142,17 +142,17 @@ export class PresenceTracker {
   /** Updates who is online. `others` are members that are connected only to other peers. */
   updateOnline(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
     const here = peers.filter(isLive);
-    const before = this.#here;
-    this.#here = new Set(here.map(({ key }) => key));
-    const gone = [...before].filter((key) => !this.#here.has(key));
+    const before = this.#connected;
+    this.#connected = new Set(here.map(({ key }) => key));
+    const gone = [...before].filter((key) => !this.#connected.has(key));
     const now = wallNow();
-    for (const key of gone) this.#note(key, { at: now });
+    for (const key of gone) this.#update(key, { at: now });
     for (const { commit, key } of here) {
       const { at, storedTo } = this.#people.get(key) ?? NEVER_SEEN;
       const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
-      this.#note(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
+      this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
-    const heard = [...this.#here, ...others];
+    const heard = [...this.#connected, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
     this.noteAlive([...this.#online, ...heard]);
     for (const key of this.#online)
@@ -173,7 +173,7 @@ export class PresenceTracker {
     const now = wallNow();
     for (const who of new Set(people)) {
       const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
-      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#note(who, { aliveAt: now });
+      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(who, { aliveAt: now });
     }
   }
 
@@ -181,8 +181,8 @@ export class PresenceTracker {
   noteActive(who: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
     // The end of a connection is recorded anyway.
-    if (this.#here.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
-    this.#note(who, { activeAt });
+    if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
+    this.#update(who, { activeAt });
     this.#options.remember(Object.fromEntries(this.#people));
     this.#options.changed();
   }
@@ -198,7 +198,7 @@ export class PresenceTracker {
     const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
     if (fresh.length === 0 && seq <= storedTo) return;
-    this.#note(who, {
+    this.#update(who, {
       storedTo: Math.max(storedTo, seq),
       holds: [...holds, ...fresh].slice(-HOLDS_MAX),
     });
@@ -209,10 +209,10 @@ export class PresenceTracker {
   /** The mark never falls: a message that is final for its reader may still be pending here. */
   #notePendingReads(who: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#options.self() ?? '') ?? '';
-    if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#note(who, { readOwnTo: last });
+    if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
   }
 
-  #note(who: PeerKey, held: Partial<LastKnownMember>): void {
+  #update(who: PeerKey, held: Partial<LastKnownMember>): void {
     this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
   }
 
@@ -229,7 +229,7 @@ export class PresenceTracker {
 
   /** Schedules a read receipt. */
   read(): void {
-    const wait = Math.max(0, this.#receiptSentAt + READ_MS - performance.now());
+    const wait = Math.max(0, this.#receiptSentAt + RECEIPT_INTERVAL_MS - performance.now());
     this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
   }
 

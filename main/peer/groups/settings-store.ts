@@ -35,63 +35,63 @@ export class SettingsStore {
   readonly damage = new DamageReports();
   readonly #root: string;
   readonly #log: Logger;
-  #now: SettingsContent;
+  #content: SettingsContent;
   readonly #writeDue = new Alarm(() => this.#write());
   /** No app has used this data root before. */
   #isNew: boolean;
 
   constructor(root: string, remembered: SettingsContent, log: Logger, isNew = false) {
     this.#root = root;
-    this.#now = withTopicDrafts(remembered);
+    this.#content = withTopicDrafts(remembered);
     this.#log = log;
     this.#isNew = isNew;
   }
 
   /** Known groups, most recently opened first. */
   groups(): readonly GroupSettings[] {
-    return [...this.#now.groups].sort((a, b) => b.openedAt - a.openedAt);
+    return [...this.#content.groups].sort((a, b) => b.openedAt - a.openedAt);
   }
 
   group(ref: GroupRef): GroupSettings | null {
-    return this.#now.groups.find((group) => group.ref === ref) ?? null;
+    return this.#content.groups.find((group) => group.ref === ref) ?? null;
   }
 
   /** Pending joins. */
   joins(): readonly StoredJoin[] {
-    return this.#now.joins;
+    return this.#content.joins;
   }
 
   /** The refs of all groups and pending joins. */
   refs(): GroupRef[] {
-    return [...this.#now.groups, ...this.#now.joins].map(({ ref }) => ref);
+    return [...this.#content.groups, ...this.#content.joins].map(({ ref }) => ref);
   }
 
   settings(): Settings {
-    return this.#now.settings;
+    return this.#content.settings;
   }
 
   windowBounds(): WindowBounds | null {
-    return this.#now.windowBounds;
+    return this.#content.windowBounds;
   }
 
   /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
   draft(ref: GroupRef, topic?: TopicId): string {
-    return this.#now.drafts[draftKey(ref, topic)] ?? '';
+    return this.#content.drafts[draftKey(ref, topic)] ?? '';
   }
 
   /** The message that a draft replies to or edits; null for a plain draft. */
   draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
-    return this.#now.draftTargets[draftKey(ref, topic)] ?? null;
+    return this.#content.draftTargets[draftKey(ref, topic)] ?? null;
   }
 
   /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
   draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
-    return topicsWithEntry({ ...this.#now.drafts, ...this.#now.draftTargets }, ref);
+    return topicsWithEntry({ ...this.#content.drafts, ...this.#content.draftTargets }, ref);
   }
 
   /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
   early(to: string): readonly EarlyMessage[] {
-    return this.#now.early[to] ?? [];
+    return this.#content.early[to] ?? [];
   }
 
   /** A ref for a new group. */
@@ -113,12 +113,15 @@ export class SettingsStore {
   rememberGroup(stored: GroupSettings): void {
     const { ref } = stored;
     if (isDeepEqual(this.group(ref), stored)) return;
-    this.#changeBoth({ groups: [...this.#others(ref), stored], joins: this.#otherJoins(ref) });
+    this.#changeWithBackup({
+      groups: [...this.#others(ref), stored],
+      joins: this.#otherJoins(ref),
+    });
   }
 
   /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
   rememberJoin(join: StoredJoin): void {
-    this.#changeBoth({ joins: [...this.#otherJoins(join.ref), join] });
+    this.#changeWithBackup({ joins: [...this.#otherJoins(join.ref), join] });
   }
 
   /** Removes a pending join, and the unsent text that no other attempt could send. Writes synchronously. */
@@ -126,7 +129,7 @@ export class SettingsStore {
     if (this.group(ref) === null) this.saveDraft(ref, '');
     this.saveEarly(ref, []);
     const joins = this.#otherJoins(ref);
-    if (joins.length < this.#now.joins.length) this.#changeBoth({ joins });
+    if (joins.length < this.#content.joins.length) this.#changeWithBackup({ joins });
   }
 
   /** Removes a group with its drafts and bookmarks. Writes synchronously. */
@@ -136,8 +139,8 @@ export class SettingsStore {
       this.saveDraftTarget(ref, null, topic);
     }
     if (this.group(ref) === null) return;
-    const bookmarks = this.#now.bookmarks?.filter(({ group }) => group !== ref);
-    this.#changeBoth({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
+    const bookmarks = this.#content.bookmarks?.filter(({ group }) => group !== ref);
+    this.#changeWithBackup({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
   }
 
   /** Updates a known group, with a delayed write: a crash may lose the change. */
@@ -160,12 +163,12 @@ export class SettingsStore {
 
   /** The saved messages of all groups, in the order of saving. */
   bookmarks(): readonly Bookmark[] {
-    return this.#now.bookmarks ?? [];
+    return this.#content.bookmarks ?? [];
   }
 
   /** Writes synchronously. */
   saveBookmarks(bookmarks: readonly Bookmark[]): void {
-    this.#changeBoth({ bookmarks });
+    this.#changeWithBackup({ bookmarks });
   }
 
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
@@ -189,14 +192,14 @@ export class SettingsStore {
   saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
     if (text === this.draft(ref, topic)) return;
     const key = draftKey(ref, topic);
-    const { [key]: _old, ...others } = this.#now.drafts;
+    const { [key]: _old, ...others } = this.#content.drafts;
     this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
   }
 
   saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
     if (isDeepEqual(draftTarget, this.draftTarget(ref, topic))) return;
     const key = draftKey(ref, topic);
-    const { [key]: _old, ...others } = this.#now.draftTargets;
+    const { [key]: _old, ...others } = this.#content.draftTargets;
     this.#change({
       draftTargets: draftTarget === null ? others : { ...others, [key]: draftTarget },
     });
@@ -205,7 +208,7 @@ export class SettingsStore {
   /** Writes synchronously. */
   saveEarly(to: string, messages: readonly EarlyMessage[]): void {
     if (isDeepEqual(messages, this.early(to))) return;
-    const { [to]: _old, ...others } = this.#now.early;
+    const { [to]: _old, ...others } = this.#content.early;
     this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });
     this.flush();
   }
@@ -215,13 +218,13 @@ export class SettingsStore {
     const isFirst = this.#isNew;
     this.#isNew = false;
     // The file's existence tells later starts that they are not the first.
-    if (isFirst) writeSettings(this.#root, this.#now, this.#log);
+    if (isFirst) writeSettings(this.#root, this.#content, this.#log);
     return isFirst;
   }
 
   /** Whether the app has explained what closing the window means. */
   closingExplained(): boolean {
-    return this.#now.closingExplained;
+    return this.#content.closingExplained;
   }
 
   noteClosingExplained(): void {
@@ -235,26 +238,26 @@ export class SettingsStore {
 
   #write(): void {
     this.#writeDue.clear();
-    writeSettings(this.#root, this.#now, this.#log);
+    writeSettings(this.#root, this.#content, this.#log);
   }
 
   #others(ref: GroupRef): readonly GroupSettings[] {
-    return this.#now.groups.filter((group) => group.ref !== ref);
+    return this.#content.groups.filter((group) => group.ref !== ref);
   }
 
   #otherJoins(ref: GroupRef): readonly StoredJoin[] {
-    return this.#now.joins.filter((join) => join.ref !== ref);
+    return this.#content.joins.filter((join) => join.ref !== ref);
   }
 
   /** Applies a change, and writes the file and its backup synchronously. */
-  #changeBoth(part: Partial<SettingsContent>): void {
+  #changeWithBackup(part: Partial<SettingsContent>): void {
     this.#change(part);
     this.flush();
-    writeSettingsBackup(this.#root, this.#now, this.#log);
+    writeSettingsBackup(this.#root, this.#content, this.#log);
   }
 
   #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
-    this.#now = { ...this.#now, ...part };
+    this.#content = { ...this.#content, ...part };
     this.#writeDue.within(delayMs);
   }
 }

@@ -1,4 +1,4 @@
-/** Builds the rows of *My devices* from the rosters of all groups. A device is listed whether or not it says who it is. */
+/** Builds the rows of *My devices* from the rosters of all groups. A device is listed even if it has sent no profile. */
 import type { DeviceId, DeviceView } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
 import type { DeviceState } from './device-store.ts';
@@ -21,7 +21,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
   const rowOf = (id: DeviceId): DeviceView => {
     const known = state.devices[id];
     const profile = id === state.self.id ? state.self : known;
-    const places = all.flatMap((membership) =>
+    const entries = all.flatMap((membership) =>
       membership.own
         .filter((member) => member.device === id && isCurrentMember(member))
         .map((member) => ({ ...membership, member })),
@@ -31,13 +31,13 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       name: profile?.name ?? '',
       kind: profile?.kind ?? null,
       isSelf: id === state.self.id,
-      isOnline: places.some(({ member, status }) => isConnected(status, member.key)),
+      isOnline: entries.some(({ member, status }) => isConnected(status, member.key)),
       linkedAt: profile?.linkedAt ?? null,
-      groups: places.map(({ group }) => ({ ref: group.ref, name: group.card().name })),
+      groups: entries.map(({ group }) => ({ ref: group.ref, name: group.card().name })),
       awaited: awaited.filter((each) => each === id).length,
       descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
       isVouched: known?.isVouched === true || ancestors.includes(id),
-      openInvites: places.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
+      openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
         .length,
     };
   };
@@ -53,7 +53,10 @@ export function awaitedIn({ own, peer, state }: Membership, now: number): readon
   return [...ids].filter((id) => !own.some(({ device }) => device === id));
 }
 
-/** The devices that this one descends from, in a group that the user has asked for here: by a link, or a recovery file. */
+/**
+ * This device and the chain of devices that have linked it. Empty unless the user has asked for the group here, by a link or a
+ * recovery file.
+ */
 function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
   if (state.offeredBy.length > 0) return [];
   const line = new Set([status.key]);

@@ -53,7 +53,7 @@ export const groupOfferSchema = v.object({
   group: groupId,
   /** A device link. */
   invite: link,
-  /** The user's name there. */
+  /** The user's name in that group. */
   name: line,
   /** Which device owns each of the user's keys in the group. The sender may go offline before it can send its own claim. */
   keys: v.optional(v.record(key, claimSchema)),
@@ -66,10 +66,10 @@ export const groupOfferSchema = v.object({
 /** What a device needs to join one of the user's groups. */
 export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
 
-/** Bounds `offeredBy`, which a thief could fill until no note holds the offer. */
+/** Bounds `offeredBy`, which a thief could fill until the offer fits into no note. */
 export const OFFERED_BY_MAX = 16;
 
-/** Appends `sender` to the provenance of an offer from its note. */
+/** Appends `sender`, the device whose note has carried the offer, to the offer's provenance. */
 export function withProvenance<Offer extends Pick<GroupOffer, 'offeredBy'>>(
   sender: DeviceId,
   offer: Offer,

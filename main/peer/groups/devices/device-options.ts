@@ -8,10 +8,10 @@ import type { GroupManager } from '../group-manager.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-/** The folder of the pairing, among those of the groups. With the dot no request can name it, and backups skip it. */
+/** The pairing's folder, beside the groups' folders. A valid ref has no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
 
-/** The file of the `DeviceStore`, beside these folders. */
+/** The file of the `DeviceStore`, beside the groups' folders. */
 export const DEVICES_FILE = 'devices.json';
 
 export interface DeviceOptions {

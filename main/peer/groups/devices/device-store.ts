@@ -55,12 +55,13 @@ const stateSchema = v.object({
   groups: v.record(v.string(), groupStateSchema),
   /** The offers of groups that this device has yet to join, by group id. */
   arrivals: v.record(v.string(), groupOfferSchema),
-  /** The keys of the newest invites that were used or declined. A note that comes again must not join again. */
+  /** The keys of the newest invites that were used or declined. A redelivered note must not cause a second join. */
   spent: v.array(v.string()),
   /** This device's keys in groups that the user has left on another device. */
   leaving: v.array(v.string()),
   /** The groups that this device had before it was linked or this file was damaged, until the user shares them. */
   withheld: v.array(v.string()),
+  /** This device is retiring: it hands its groups over to the user's other devices, and leaves them. */
   isMoving: v.boolean(),
 });
 
@@ -107,7 +108,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     return this.data;
   }
 
-  /** Returns the state before. */
+  /** Replaces the state in place, and returns the previous one. */
   replace(state: DeviceState): DeviceState {
     const before = { ...this.data };
     Object.assign(this.data, state);

@@ -15,14 +15,14 @@ import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** Debounce of the reconciliation, milliseconds. */
-const SETTLE_MS = 200;
+const RECONCILE_DEBOUNCE_MS = 200;
 /** Delay before read marks are sent in a note, unless the device sleeps or quits first; milliseconds. */
-const READING_MS = 2 * 3_600_000;
+const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 /** Interval at which a retiring device polls whether another device has caught up, milliseconds. */
 const HAND_OVER_MS = 500;
 
 /** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */
-const TURN_MS = 10_000;
+const TASK_MAX_MS = 10_000;
 
 export interface DeviceSyncDeps {
   readonly manager: Pick<GroupManager, 'changed' | 'get' | 'hasEnded' | 'leavePermanently'>;
@@ -43,15 +43,19 @@ export class DeviceSync {
   readonly #notes: NoteBus<DeviceNote>;
   readonly #reconciler: Reconciler;
   readonly #served = new Set<GroupRef>();
-  /** Each set of abandoned keys is tried once in a run. */
+  /** The sets of abandoned keys whose retirement was attempted: each is tried once per run of the app. */
   readonly #abandoned = new Set<string>();
-  readonly #due = new Alarm(() => this.#reconciler.repair());
-  readonly #readingDue = new Alarm(() => void this.sendReadMarks());
+  readonly #reconcileDue = new Alarm(() => this.#reconciler.repair());
+  readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceSyncDeps) {
     const { deviceStore, log, store } = deps;
     this.#deps = deps;
-    this.#reconciler = new Reconciler({ repair: () => this.#reconcile(), turnMs: TURN_MS, log });
+    this.#reconciler = new Reconciler({
+      repair: () => this.#reconcile(),
+      turnMs: TASK_MAX_MS,
+      log,
+    });
     this.#notes = new NoteBus({
       channel: 'devices',
       schema: deviceNote,
@@ -65,14 +69,14 @@ export class DeviceSync {
         Object.assign(deviceStore.group(group.ref), { fork, notesFrom: from });
         deviceStore.save();
       },
-      hear: ({ group }, note) => this.#hear(group.ref, note),
+      hear: ({ group }, note) => this.#onNote(group.ref, note),
       log,
     });
   }
 
   /** Schedules a reconciliation. */
-  scheduleReconcile(delayMs = SETTLE_MS): void {
-    if (!this.#deps.manager.hasEnded) this.#due.within(delayMs);
+  scheduleReconcile(delayMs = RECONCILE_DEBOUNCE_MS): void {
+    if (!this.#deps.manager.hasEnded) this.#reconcileDue.within(delayMs);
   }
 
   /** Runs one piece of work at a time, so that no invite is made twice. */
@@ -83,15 +87,15 @@ export class DeviceSync {
   /** Sends the read marks and choices that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
     const { deviceStore, memberships, stateNotes } = this.#deps;
-    this.#readingDue.clear();
+    this.#readMarksDue.clear();
     const sent = await Promise.all(memberships.all().map((one) => stateNotes.sendIfDue(one, true)));
     deviceStore.save();
     return sent.includes(true);
   }
 
   close(): void {
-    this.#due.clear();
-    this.#readingDue.clear();
+    this.#reconcileDue.clear();
+    this.#readMarksDue.clear();
     void this.#notes.listen([]);
   }
 
@@ -113,14 +117,14 @@ export class DeviceSync {
     const unsent = memberships
       .all()
       .filter((membership) => stateNotes.hasUnsentReadMarks(membership));
-    if (unsent.length > 0 && !manager.hasEnded) this.#readingDue.within(READING_MS);
+    if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
     await retirement.handOver(memberships.all());
-    const isAnyNear = memberships.all().some(({ group }) => group.hasConnectedPeer);
-    if (isAnyNear) this.scheduleReconcile(HAND_OVER_MS);
+    const isAnyConnected = memberships.all().some(({ group }) => group.hasConnectedPeer);
+    if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
   }
 
-  #hear(
+  #onNote(
     ref: GroupRef,
     { author: key, content: note, seq }: HeardNote<DeviceNote>,
   ): 'done' | 'later' {

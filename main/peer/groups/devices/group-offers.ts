@@ -1,6 +1,6 @@
 /**
- * Invites the user's other devices to this device's groups, and notifies them when the user leaves one. offered-
- * groups.ts is the receiving side.
+ * Invites the user's other devices to this device's groups, and notifies them when the user leaves one.
+ * offered-groups.ts is the receiving side.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
@@ -19,7 +19,7 @@ import type { DeviceStore } from './device-store.ts';
 import { hasMoved, type Membership, type Memberships, obstacleTo } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
-/** A note about one group travels in this many others. */
+/** How many other groups carry a note about one group. */
 const CARRIERS = 2;
 
 export interface GroupOffersDeps {
@@ -95,7 +95,10 @@ export class GroupOffers {
     }
   }
 
-  /** Makes the user's other devices leave a group too, unless it has no other person, who could invite the user again. */
+  /**
+   * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
+   * the user again.
+   */
   async announceLeaving(ref: GroupRef): Promise<void> {
     const { memberships } = this.#deps;
     const left = memberships.get(ref);
@@ -112,12 +115,16 @@ export class GroupOffers {
 
 export async function revokeIssued(
   { peer, state }: Membership,
-  isMeant: (device: DeviceId, invite: string) => boolean,
+  shouldRevoke: (device: DeviceId, invite: string) => boolean,
 ): Promise<void> {
   if (Object.keys(state.issued).length === 0) return;
   for (const invite of peer.devices.invites()) {
     const device = state.issued[invite.key];
-    if (device !== undefined && isInviteUsable(invite, wallNow()) && isMeant(device, invite.key))
+    if (
+      device !== undefined &&
+      isInviteUsable(invite, wallNow()) &&
+      shouldRevoke(device, invite.key)
+    )
       await peer.membership.revokeInvite({ invite: invite.key });
   }
 }

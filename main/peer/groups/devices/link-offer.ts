@@ -26,7 +26,7 @@ const ACKNOWLEDGE_MS = 2 * 60_000;
 export interface LinkOfferDeps {
   readonly pairing: Pairing;
   readonly route: LinkRoute;
-  /** Whether the pairing uses the DHT, and its mailbox's relays. */
+  /** `anywhere`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
   readonly reach: { readonly anywhere: boolean; readonly relays: readonly string[] };
   /** What precedes the link: the address of a page with `#`, or nothing. */
   readonly prefix: () => Promise<Result<string, PeerError>>;
@@ -41,7 +41,7 @@ export class LinkOffer {
   readonly #deps: LinkOfferDeps;
   readonly #deadline = new Alarm(() => this.#onDeadline());
   #step: LinkOfferStep = { kind: 'preparing' };
-  #asker: { readonly key: PeerKey; readonly device: DeviceProfile } | null = null;
+  #requester: { readonly key: PeerKey; readonly device: DeviceProfile } | null = null;
   #hasEnded = false;
 
   constructor(deps: LinkOfferDeps) {
@@ -73,7 +73,7 @@ export class LinkOffer {
   /** `number` is the one on screen, so a click never confirms another request than the user saw. */
   async confirm(number: string): Promise<void> {
     const { grant, pairing } = this.#deps;
-    const asker = this.#asker;
+    const asker = this.#requester;
     if (this.#step.kind !== 'asking' || this.#step.number !== number || asker === null) return;
     this.#show({ kind: 'sending', name: asker.device.name });
     this.#deadline.clear();
@@ -90,8 +90,8 @@ export class LinkOffer {
     const isAsking = this.#step.kind === 'asking';
     this.#hasEnded = true;
     this.#deadline.clear();
-    if (isAsking && this.#asker !== null)
-      await this.#deps.pairing.send({ kind: 'refusal' }, this.#asker.key);
+    if (isAsking && this.#requester !== null)
+      await this.#deps.pairing.send({ kind: 'refusal' }, this.#requester.key);
     await this.#deps.pairing.close();
   }
 
@@ -115,10 +115,10 @@ export class LinkOffer {
     if (this.#hasEnded) return;
     if (note.kind === 'hello' && step.kind === 'waiting') {
       const number = String(crypto.randomInt(0, 1_000_000)).padStart(6, '0');
-      this.#asker = { key: author, device: note.device };
+      this.#requester = { key: author, device: note.device };
       this.#show({ kind: 'asking', name: note.device.name, number });
       void this.#deps.pairing.send({ kind: 'number', number }, author);
-    } else if (author !== this.#asker?.key) {
+    } else if (author !== this.#requester?.key) {
       if (step.kind === 'asking') this.#fail(t.devices.offer.usedTwice);
     } else if (note.kind === 'refusal' && step.kind === 'asking') {
       this.#fail(t.devices.offer.cancelled);

@@ -42,7 +42,7 @@ export function readLinksOfDevice(text: string): Result<Links, string> {
   return isWhole ? ok([first, ...rest]) : err(damaged);
 }
 
-/** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
+/** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
 type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
 
 export interface LinkRequestDeps {

@@ -157,7 +157,7 @@ export class LinkedDevices {
     this.#options.manager.changed();
   }
 
-  /** The groups that one of these devices is not in, and can't join. */
+  /** The groups that one of `targets` is not in and can't join, and those that have failed to open here. */
   #leftOut(
     all: readonly Membership[],
     targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],

@@ -35,7 +35,7 @@ export interface LinkingDeps extends DeviceOptions {
   readonly pairing: Pairing;
 }
 
-/** A new id, so that a device that was retired can be linked again. */
+/** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
 export function newSelf(
   { kind, site }: Pick<DeviceOptions, 'kind' | 'site'>,
   name: string,
@@ -50,14 +50,14 @@ export class Linking {
   #offer: LinkOffer | null = null;
   #request: LinkRequest | null = null;
   /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
-  #outcome: DevicesView['request'] = null;
+  #notice: DevicesView['request'] = null;
 
   constructor(deps: LinkingDeps) {
     this.#deps = deps;
   }
 
   get view(): Pick<DevicesView, 'offer' | 'request'> {
-    return { offer: this.#offer?.view ?? null, request: this.#request?.view ?? this.#outcome };
+    return { offer: this.#offer?.view ?? null, request: this.#request?.view ?? this.#notice };
   }
 
   async offer(route: LinkRoute): Promise<void> {
@@ -103,7 +103,7 @@ export class Linking {
   /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
   onRefused(link: string, { code, message }: FormError): void {
     if (!isCopiedLink(link)) return;
-    this.#outcome = {
+    this.#notice = {
       kind: 'failed',
       message: hasEnded(code) ? t.devices.request.expired : message,
     };
@@ -121,9 +121,9 @@ export class Linking {
     this.#request = null;
     if (isOffering || this.#isLinked) {
       const { alreadyLinked, isOffering: offering } = t.devices.request;
-      this.#outcome = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
+      this.#notice = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
     } else {
-      this.#outcome = null;
+      this.#notice = null;
       this.#request = new LinkRequest({
         pairing,
         text,
@@ -137,10 +137,10 @@ export class Linking {
 
   async accept(name: string): Promise<void> {
     if (this.#request?.view?.kind !== 'question') return;
-    // A link that starts the app is opened before the groups are.
+    // Checked again: a link that starts the app is opened before the groups, which show whether this device is linked.
     if (this.#isLinked) {
       this.#request = null;
-      this.#outcome = { kind: 'failed', message: t.devices.request.alreadyLinked };
+      this.#notice = { kind: 'failed', message: t.devices.request.alreadyLinked };
       this.#deps.manager.changed();
       return;
     }
@@ -157,7 +157,7 @@ export class Linking {
     if (this.#isLinked) return false;
     const withheld = this.#presentGroups();
     this.#deps.deviceStore.state.withheld = withheld;
-    if (withheld.length > 0) this.#outcome = { kind: 'sharing' };
+    if (withheld.length > 0) this.#notice = { kind: 'sharing' };
     return true;
   }
 
@@ -172,10 +172,10 @@ export class Linking {
 
   /** Dismisses the error about an opened link or, without one, cancels the linking. */
   async end(): Promise<void> {
-    const hadOutcome = this.#outcome?.kind === 'failed';
-    this.#outcome = null;
+    const hadError = this.#notice?.kind === 'failed';
+    this.#notice = null;
     this.#deps.manager.changed();
-    if (!hadOutcome) await this.close();
+    if (!hadError) await this.close();
   }
 
   async close(): Promise<void> {
@@ -216,7 +216,7 @@ export class Linking {
       devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
       const made = await offers.make(device, memberships.all());
       deviceStore.save();
-      // Parsing drops what only this device knows about them.
+      // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];
       return { offers: made, devices: known.map((one) => v.parse(vouchedSchema, one)) };
     });
@@ -238,7 +238,7 @@ export class Linking {
       deviceStore.replace(before);
       return false;
     }
-    if (deviceStore.state.withheld.length > 0) this.#outcome = { kind: 'sharing' };
+    if (deviceStore.state.withheld.length > 0) this.#notice = { kind: 'sharing' };
     sync.scheduleReconcile(0);
     return true;
   }

@@ -28,7 +28,7 @@ export interface Membership extends RunningGroup {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: SharedGroup;
-  /** This device and all others that the user has ever had here, oldest first. */
+  /** This device and all others that the user has ever had in this group, oldest first. */
   readonly own: readonly OwnMember[];
   /** The user's other devices that are members now. */
   readonly siblings: readonly OwnMember[];
@@ -109,7 +109,7 @@ export function hasMoved(id: DeviceId, all: readonly Membership[]): boolean {
   return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }
 
-/** Why such a device can't join this group now; null if it can. */
+/** Why a device of this kind can't join this group now; null if it can. */
 export function obstacleTo(
   { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
   { group, status }: Membership,

@@ -34,7 +34,7 @@ export class OfferedGroups {
     this.#deps = deps;
   }
 
-  /** A newer offer replaces an older one, and is used if the join with that one is refused. */
+  /** A newer offer replaces an older one, and is used if a join with the older one is refused. */
   add(offers: readonly GroupOffer[]): void {
     const { arrivals, spent } = this.#deps.deviceStore.state;
     for (const offer of offers) {
@@ -96,7 +96,7 @@ export class OfferedGroups {
     if (isJoining || stored.length > here.length) return false;
     // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
     if (here.length > 0 && !isTrusted) return true;
-    // Both devices have joined as separate people. The later membership is given up, and both devices decide alike.
+    // Both devices have joined as separate people. Only the device with the later membership joins again, so both decide alike.
     const isEarlier = ({ status }: Membership): boolean =>
       joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
     if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))
@@ -123,7 +123,7 @@ export class OfferedGroups {
     state.spent = [...new Set([...state.spent, ticket.invite.key])].slice(-SPENT_MAX);
   }
 
-  /** Leaves a membership that a new one as `person` has replaced. Admin rights go along. */
+  /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */
   async #leaveReplaced(earlier: Membership, person: PersonKey): Promise<void> {
     const { group, own, peer } = earlier;
     await revokeIssued(earlier, () => true);

@@ -26,9 +26,9 @@ import type { LinkedDevices } from './linked-devices.ts';
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
 /** The longest that a note delays the computer's sleep, milliseconds. */
-const NOTE_MS = 500;
+const SLEEP_DELAY_MAX_MS = 500;
 /** The least time between two notes of a page that is hidden, milliseconds. */
-const HIDDEN_MS = 15 * 60_000;
+const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   readonly #options: DeviceOptions;
@@ -166,7 +166,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return {
       suspend: async () => {
         isAsleep = true;
-        if (this.#linked !== null) await withTimeout(this.sendReadMarks(), NOTE_MS);
+        if (this.#linked !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
         if (isAsleep) await peers.suspend();
       },
       resume: async () => {
@@ -178,7 +178,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Sends the read marks, since a hidden page may be frozen or closed without notice. Throttled: a phone hides it very often. */
   async onHidden(): Promise<void> {
-    if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_MS) return;
+    if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_NOTE_INTERVAL_MS) return;
     if (await this.sendReadMarks()) this.#sentAt = wallNow();
   }
 
@@ -201,18 +201,21 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     this.#linked?.forget(ref);
   }
 
-  /** Another device can reach a browser only by mail. A phone on the site can only be in groups that use it. */
+  /**
+   * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone on the site can
+   * only be in groups that have one.
+   */
   #routes(): readonly LinkRoute[] {
     const { kind, manager, servePage, site } = this.#options;
     const open = manager
       .list()
       .filter((group) => group.status !== null && !group.hasMembershipEnded);
-    const mailed = open.filter(({ status }) => status?.mailbox?.state === 'on');
-    const onSite: LinkRoute[] = site() !== null && mailed.length > 0 ? ['site'] : [];
+    const withMailbox = open.filter(({ status }) => status?.mailbox?.state === 'on');
+    const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
     if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
     const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
     const forPhone =
-      mailed.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
+      withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
     return [...forPhone, 'computer'];
   }
 

@@ -17,7 +17,7 @@ import { decodeNote } from '../user/note-format.ts';
 /** How long a pairing link is valid, milliseconds. */
 export const PAIRING_MS = 10 * 60_000;
 
-/** No other peer of this user may join by the address alone. */
+/** An empty invite store, so that no other peer of this user can join the pairing by its address alone. */
 const NO_INVITES: InviteStore = {
   put: () => Promise.resolve(ok(null)),
   newest: () => Promise.resolve([]),
@@ -31,7 +31,7 @@ export interface PairingDeps {
 }
 
 export interface PairingOptions {
-  /** Null founds the group. */
+  /** The invite to join with; null founds the pairing group. */
   readonly invite: string | null;
   readonly anywhere: boolean | null;
   readonly onEvent: (event: PeerEvent) => void;
@@ -43,7 +43,7 @@ export class Pairing {
   readonly #deps: PairingDeps;
   #current: PairingOptions | null = null;
   #peer: PeerHandle | null = null;
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(deps: PairingDeps) {
     this.#deps = deps;
@@ -52,15 +52,15 @@ export class Pairing {
   open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
     void this.close();
     this.#current = options;
-    const opened = this.#turn.then(() => this.#open(options));
-    this.#turn = opened;
+    const opened = this.#queue.then(() => this.#open(options));
+    this.#queue = opened;
     return opened;
   }
 
-  /** Waits until the peer has started. */
+  /** Sends a note once the peer has started. False if the pairing has ended, or the note was not stored. */
   async send(note: DeviceNote, to: PeerKey): Promise<boolean> {
     const current = this.#current;
-    await this.#turn;
+    await this.#queue;
     const peer = current === this.#current ? this.#peer : null;
     return peer !== null && (await writeNote(peer.latestInstance, 'devices', note, [to])) !== null;
   }
@@ -68,7 +68,7 @@ export class Pairing {
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */
   close(): Promise<unknown> {
     this.#current = null;
-    return (this.#turn = this.#turn.then(async () => {
+    return (this.#queue = this.#queue.then(async () => {
       const peer = this.#peer;
       this.#peer = null;
       await peer?.leave();

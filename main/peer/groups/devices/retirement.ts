@@ -23,7 +23,7 @@ export interface RetirementDeps {
 
 export class Retirement {
   readonly #deps: RetirementDeps;
-  /** The records that this run has written and the forks that it has made, so that neither is repeated. */
+  /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
   readonly #done = new Set<string>();
   /** For each group, the commit index that another device must reach before this one leaves. */
   readonly #targets = new Map<GroupRef, Seq>();
@@ -103,8 +103,8 @@ export class Retirement {
       const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
-      const isAllOut = group.unreplicatedMessages + group.unreplicatedFiles === 0;
-      if (hasSuccessor && isAllOut && group.hasConnectedPeer)
+      const isAllReplicated = group.unreplicatedMessages + group.unreplicatedFiles === 0;
+      if (hasSuccessor && isAllReplicated && group.hasConnectedPeer)
         await this.#deps.manager.leavePermanently(group);
     }
   }
@@ -131,7 +131,7 @@ export function abandonedKeysIn(
     .map(({ key }) => key);
 }
 
-/** A recovery invite outlives its maker's retirement, so the thief's would let them in again. */
+/** A recovery invite outlives its maker's retirement, so a thief could return with one that the lost device has made or used. */
 async function revokeRecoveryOf(
   { own, peer }: Membership,
   ids: readonly DeviceId[],
@@ -174,7 +174,7 @@ function mustFork(membership: Membership): boolean {
   if (!isVoteLost || peopleIn(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
   if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
-  // One device forks, and the others follow: a voter if one is left, and of equals the highest id.
+  // One device forks, and the others follow: a voter if one is left, and among those the one with the highest id.
   const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
   return siblings.every(({ id }) => rank(id) < rank(status.id));
 }

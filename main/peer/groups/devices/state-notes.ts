@@ -56,18 +56,18 @@ export class StateNotes {
     const { group, stored, siblings, state, status } = membership;
     if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
     const { marks } = this.current(membership);
-    const areAllTold =
+    const areAllInSync =
       status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
-    if ((areAllTold || group.readMarkSync.wasLastReadElsewhere) && group.card().unread === 0)
+    if ((areAllInSync || group.readMarkSync.wasLastReadElsewhere) && group.card().unread === 0)
       state.told = { ...state.told, marks, activeAt: stored.activeAt };
     return !isDeepEqual(marks, state.told.marks);
   }
 
   /**
-   * Writes a note if a device is new, or a choice or this device's name has changed; `withReading`: also for read marks.
-   * Resolves with whether it has.
+   * Writes a note if a device is new, or a choice or this device's name has changed; `includesReadMarks`: also for read marks.
+   * Resolves with whether a note was written.
    */
-  async sendIfDue(membership: Membership, withReading: boolean): Promise<boolean> {
+  async sendIfDue(membership: Membership, includesReadMarks: boolean): Promise<boolean> {
     const { group, peer, stored, siblings, state } = membership;
     if (siblings.length === 0) return false;
     const device = this.#deps.deviceStore.state.self;
@@ -78,7 +78,7 @@ export class StateNotes {
       siblings.some(({ key }) => !told.keys.includes(key)) ||
       version !== told.version ||
       !isDeepEqual(choices, told.choices) ||
-      (withReading && this.hasUnsentReadMarks(membership));
+      (includesReadMarks && this.hasUnsentReadMarks(membership));
     if (!isDue) return false;
     const activeAt = group.card().unread === 0 ? stored.activeAt : told.activeAt;
     const { proof } = this.claim(membership);
@@ -108,7 +108,7 @@ export class StateNotes {
       const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
       devices[id] = { ...known, ...note.device, linkedAt };
     }
-    // After a fork, a mark from before it may point beyond the note.
+    // After a fork, a mark from before it may lie beyond the note's own seq.
     const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
     this.adopt(membership, { ...note, marks: { ...note.marks, readTo } });
   }

@@ -16,7 +16,7 @@ export interface Trust {
    * only in its group.
    */
   readonly retired: ReadonlySet<DeviceId>;
-  /** Whether the notes of a device, or of one of its keys, count, and it is invited to groups. */
+  /** Takes a device id or one of its group keys. A trusted device's notes are applied, and it is invited to groups. */
   readonly trusts: (device: DeviceId) => boolean;
 }
 

@@ -70,7 +70,7 @@ export class ChatFinder {
     );
   }
 
-  /** The best one first: by state, then the newest. */
+  /** The chats with a contact, the best one first: by state, then the newest. */
   chatsWith(contact: Contact): readonly FoundChat[] {
     const found = new Map<string, FoundChat>();
     for (const { invitation } of this.invitationsOf(contact)) {
@@ -115,7 +115,7 @@ export class ChatFinder {
     return this.received.filter((one) => isFrom(one, contact));
   }
 
-  /** Whether the user can still join with it. */
+  /** Whether the user can still join with this invitation. */
   isUsable(received: Received): boolean {
     const { chat, state } = received.invitation;
     return state !== 'closed' && this.listed(chat) === null && this.blocksOn(received).length === 0;
@@ -138,7 +138,10 @@ export class ChatFinder {
     return via === undefined ? null : { via, person: terms.person };
   }
 
-  /** The invitations that the user is asked about. One from a person whom the user has written to is settled without them. */
+  /**
+   * The invitations that the user is asked about. If the user has begun a chat with the sender too, the app settles the
+   * invitation without asking.
+   */
   unanswered(): readonly Received[] {
     const addressees = this.chats.flatMap((chat) =>
       stateOf(chat) === 'offered' &&
@@ -170,7 +173,10 @@ export class ChatFinder {
     );
   }
 
-  /** The other person of a chat where it began, and in the best carrier. Elsewhere they may not know the user by an alias yet. */
+  /**
+   * A chat's other person in the group where the chat began, and in the shared group that delivers notes best. Outside the
+   * first, that person may not recognise the user by an alias yet.
+   */
   partnersIn(chat: RunningGroup): readonly Contact[] {
     const origin = this.originOf(chat);
     const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));

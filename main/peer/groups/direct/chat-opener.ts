@@ -44,7 +44,7 @@ export async function foundChat(
   }
   const inviteReach = settings.group(via.group.ref)?.inviteReach;
   if (inviteReach !== undefined) settings.setInviteReach(ref, inviteReach);
-  // The shared group has made that choice.
+  // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
   settings.updateGroupLater(ref, { isMailboxDecided: true });
   return ok(chat);
 }
@@ -78,13 +78,13 @@ export async function joinChat(
   // The names in a link are not authenticated.
   const name = nameOf(person, via.status);
   const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
-  const [ref, wished] = [settings.newRef(), identityIn(via, settings)];
-  const through = { seeds: [], invite, code: null };
-  const opening = joinParams(wished, through);
+  const [ref, requested] = [settings.newRef(), identityIn(via, settings)];
+  const route = { seeds: [], invite, code: null };
+  const opening = joinParams(requested, route);
   const entered = await manager.enter(ref, opening, true);
   if (!entered.ok) return notReady(entered.error.message);
   if (settings.group(ref) === null) {
-    settings.rememberJoin({ ref, ...wished, ...through, pickedId: opening.profile.id });
+    settings.rememberJoin({ ref, ...requested, ...route, pickedId: opening.profile.id });
   }
   if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
   return ok(ref);

@@ -12,7 +12,7 @@ import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
 
-/** Invitations that are kept of one device, the newest ones. Only the last is shown. */
+/** How many of one device's newest invitations are kept. Only the last is shown. */
 const INVITATIONS_MAX = 4;
 
 type Block = Inbox['blocks'][number];
@@ -33,7 +33,7 @@ export class DirectInbox {
         Object.assign(inbox, cursor);
         delete inbox.hasLostAnswers;
       },
-      hear: (via, note) => this.#hear(via, note),
+      hear: (via, note) => this.#onNote(via, note),
       onNews: onChange,
       log,
     });
@@ -46,7 +46,7 @@ export class DirectInbox {
 
   setBlocked(via: RunningGroup, person: PersonKey, isOn: boolean): void {
     const inbox = this.#store.inboxOf(via.id);
-    takeBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
+    applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
@@ -67,7 +67,7 @@ export class DirectInbox {
     if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
   }
 
-  #hear(
+  #onNote(
     via: RunningGroup,
     { author, content: note, sentAt }: HeardNote<DirectNote>,
   ): 'done' | 'later' {
@@ -77,20 +77,20 @@ export class DirectInbox {
     const isOwn = person === selfOf(status);
     const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
     if (note.kind === 'answers') {
-      if (isOwn && isCurrent) takeAnswers(inbox, note);
+      if (isOwn && isCurrent) applyAnswers(inbox, note);
     } else if (note.kind === 'invitation') {
       const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
-      if (!isOwn && chat !== null) takeInvitation(inbox, { chat, author, sentAt, link, aliases });
+      if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
     } else {
-      takeUpdate(inbox, author, note);
+      applyUpdate(inbox, author, note);
       if (note.kind === 'withdrawal' && isCurrent)
-        return this.#takeLeaving(note.chat, { via, person });
+        return this.#applyDeparture(note.chat, { via, person });
     }
     return 'done';
   }
 
   /** Only the other person of a chat can end it. */
-  #takeLeaving(id: string, sender: Contact): 'done' | 'later' {
+  #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((one) => one.id === id);
     if (chat === undefined) return finder.listed(id) === null ? 'done' : 'later';
@@ -103,7 +103,7 @@ export class DirectInbox {
   }
 }
 
-function takeInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void {
+function applyInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void {
   const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
   const known = earlier.find((one) => one.chat === sent.chat);
   if (known === undefined) {
@@ -113,13 +113,13 @@ function takeInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void
     const state = inbox.hasLostAnswers === true ? 'ignored' : 'open';
     inbox.invitations = [...kept, { ...sent, state }];
   } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
-    // Sent again, so it is still unused. That does not make the user answer twice.
+    // The invitation was sent again, so it is still unused. It becomes usable again, but the user is not asked twice.
     Object.assign(known, sent, known.state === 'closed' && { state: 'ignored' });
   }
 }
 
 /** Only the device that has sent an invitation can add its first texts, or withdraw it. */
-function takeUpdate(
+function applyUpdate(
   inbox: Inbox,
   author: PeerKey,
   note: Extract<DirectNote, { kind: 'first-texts' | 'withdrawal' }>,
@@ -130,8 +130,8 @@ function takeUpdate(
   else Object.assign(sent, { state: 'closed', isWithdrawn: true });
 }
 
-function takeAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): void {
-  for (const block of note.blocks) takeBlock(inbox, block);
+function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): void {
+  for (const block of note.blocks) applyBlock(inbox, block);
   for (const invitation of inbox.invitations) {
     if (note.closed.includes(invitation.chat)) invitation.state = 'closed';
     else if (invitation.state === 'open' && note.ignored.includes(invitation.chat)) {
@@ -140,7 +140,7 @@ function takeAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }
   }
 }
 
-function takeBlock(inbox: Inbox, block: Block): void {
+function applyBlock(inbox: Inbox, block: Block): void {
   const known = blockOn(inbox, block.person);
   if (lastWriteOf(known, block) === block)
     inbox.blocks = [...inbox.blocks.filter((one) => one !== known), block];

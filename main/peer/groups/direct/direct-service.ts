@@ -78,7 +78,7 @@ export class DirectService {
   readonly #pushes: DirectPushes;
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   /** The chats whose invitations the user has been notified of, or has had since before this start. */
-  readonly #announced: Set<string>;
+  readonly #notifiedChats: Set<string>;
   /** When each person of each group last caused a notification. A mute does not hold back invitations. */
   readonly #notifiedAt = new Map<string, number>();
   readonly #reconciler: Reconciler;
@@ -100,7 +100,7 @@ export class DirectService {
       log: deps.log,
     });
     const stored = Object.values(this.#store.data.inboxes).flatMap((one) => one.invitations);
-    this.#announced = new Set(stored.map(({ chat }) => chat));
+    this.#notifiedChats = new Set(stored.map(({ chat }) => chat));
   }
 
   get view(): DirectView {
@@ -168,7 +168,7 @@ export class DirectService {
     if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.repair();
   }
 
-  /** Call before the user deletes a chat. The other person may be off, and could then never learn of that in the chat itself. */
+  /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
   async announceLeaving(group: GroupSession): Promise<void> {
     const chat = runningOf(group);
     if (chat === null || stateOf(chat) !== 'joined') return;
@@ -223,7 +223,7 @@ export class DirectService {
     this.#isMerging = false;
     for (const chat of finder.chats) {
       const state = stateOf(chat);
-      if (state === 'offered') await this.#pursue(chat, finder);
+      if (state === 'offered') await this.#advanceOffer(chat, finder);
       else await this.#endOffer(chat.id, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
     }
@@ -237,7 +237,7 @@ export class DirectService {
   }
 
   /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
-  async #pursue(chat: RunningGroup, finder: ChatFinder): Promise<void> {
+  async #advanceOffer(chat: RunningGroup, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ id }) => id !== chat.id);
@@ -299,7 +299,7 @@ export class DirectService {
     delete offer.unsent;
   }
 
-  /** An offer with a note stays until the group that has the note is open. */
+  /** Forgets an offer and deletes its first-texts note. An offer with such a note stays until the carrying group is open. */
   async #endOffer(chat: string, finder: ChatFinder): Promise<void> {
     const { offers } = this.#store.data;
     const offer = offers[chat];
@@ -346,7 +346,10 @@ export class DirectService {
     }
   }
 
-  /** Ends joins that nobody will answer. What the user has written in one goes to another chat with that person, or stays. */
+  /**
+   * Ends the joins whose invitation was withdrawn. Their early messages move to another chat with that person; without such a
+   * chat, a join with early messages stays.
+   */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
     const { manager, settings, window } = this.#deps;
     for (const received of finder.received) {
@@ -372,9 +375,9 @@ export class DirectService {
     for (const [id, { group }] of Object.entries(offers)) if (!ids.has(group)) delete offers[id];
   }
 
-  #announce({ invitation, person, via }: Received): void {
-    if (this.#announced.has(invitation.chat)) return;
-    this.#announced.add(invitation.chat);
+  #notifyOf({ invitation, person, via }: Received): void {
+    if (this.#notifiedChats.has(invitation.chat)) return;
+    this.#notifiedChats.add(invitation.chat);
     const [sender, now] = [`${via.id} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
     this.#notifiedAt.set(sender, now);
@@ -385,7 +388,7 @@ export class DirectService {
     const finder = this.#finder();
     const [before, view] = [this.#view, directViewOf(finder)];
     this.#view = view;
-    for (const received of finder.unanswered()) this.#announce(received);
+    for (const received of finder.unanswered()) this.#notifyOf(received);
     for (const { chat, colour, own } of view.chats)
       finder.listed(chat)?.setColours({ own: own.colour, partner: colour });
     if (!isDeepEqual(view, before)) this.#deps.manager.changed();

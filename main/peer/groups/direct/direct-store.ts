@@ -8,7 +8,7 @@ import { alias, block, chatId } from './direct-note.ts';
 
 const invitation = v.object({
   chat: chatId,
-  /** The device that has sent it. */
+  /** The device that has sent the invitation. */
   author: key,
   sentAt: v.number(),
   link: v.string(),
@@ -18,7 +18,7 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
-  /** The last step of which the sender's page was to be notified; see direct-pushes.ts. */
+  /** The last step for which a push to the sender's page was requested; see direct-pushes.ts. */
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),

@@ -38,7 +38,7 @@ export async function sendFirstTexts(
   const written = await writeNote(via.peer, 'direct', note, to);
   if (written === null) return;
   offer.firstTexts = { note: written, digest };
-  // Of a file or a list, the note has only the words.
+  // The note has only the caption of a file or a list, so it does not stand in for those.
   offer.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
 }
 

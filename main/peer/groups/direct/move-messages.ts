@@ -13,7 +13,7 @@ type Text = Extract<MessageRowContent, { kind: 'text' }> & {
   readonly sentAt: number;
 };
 
-/** Resolves with true once none is left. A crash repeats at most one message. */
+/** Resolves with true once all messages have moved. A crash repeats at most one message. */
 export async function moveMessages(
   from: RunningGroup,
   to: RunningGroup,
@@ -40,7 +40,7 @@ export async function ownTextsIn(
   { group, peer, status }: RunningGroup,
   source: OpenGroup,
 ): Promise<Text[]> {
-  // Taken first: a message that becomes final meanwhile is then found twice, and not missed.
+  // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.
   const { pending } = group.snapshot();
   const texts = new Map<MessageId, Text>();
   for (let from = 1; ; from += PAGE_ROWS) {

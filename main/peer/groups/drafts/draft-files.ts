@@ -27,7 +27,7 @@ export function createDraftFiles(
   let queue: Promise<unknown> = Promise.resolve();
 
   /** Serialises requests. Returns `failed` for an unknown group, and on any disk error. */
-  function inTurn<Value>(
+  function enqueue<Value>(
     group: GroupRef,
     failed: Value,
     work: (folder: string) => Promise<Value>,
@@ -41,39 +41,40 @@ export function createDraftFiles(
   }
 
   return {
-    keepDraftFile: ({ group, ...file }) => inTurn(group, false, (folder) => describe(folder, file)),
+    keepDraftFile: ({ group, ...file }) =>
+      enqueue(group, false, (folder) => writeMetadata(folder, file)),
     addToDraftFile: ({ bytes, group, key }) =>
-      inTurn(group, false, (folder) => append(folder, key, bytes)),
+      enqueue(group, false, (folder) => append(folder, key, bytes)),
     readDraftFile: ({ at, group, key }) =>
-      inTurn(group, null, (folder) => readPiece(files.join(folder, String(key)), at)),
+      enqueue(group, null, (folder) => readPiece(files.join(folder, String(key)), at)),
     dropDraftFile: ({ group, key }) =>
-      inTurn(group, null, async (folder) => {
+      enqueue(group, null, async (folder) => {
         for (const name of [`${key}.json`, String(key)]) await remove(files.join(folder, name));
         return null;
       }),
     getDraftFiles: async () => {
       const lists = groups
         .groups()
-        .map(({ ref }) => inTurn(ref, [], (folder) => listAndTidy(folder, ref)));
+        .map(({ ref }) => enqueue(ref, [], (folder) => listAndTidy(folder, ref)));
       return (await Promise.all(lists)).flat().sort((a, b) => a.key - b.key);
     },
   };
 }
 
-async function describe(folder: string, file: DraftFile): Promise<boolean> {
+async function writeMetadata(folder: string, file: DraftFile): Promise<boolean> {
   // Not recursive, which would recreate the folder of a group that is being deleted.
   await files.makeFolder(folder, { parents: false }).catch(() => undefined);
   await files.writeAtomically(files.join(folder, `${file.key}.json`), JSON.stringify(file));
   return true;
 }
 
-async function descriptionOf(folder: string, key: number): Promise<DraftFile> {
+async function readMetadata(folder: string, key: number): Promise<DraftFile> {
   const text = await files.readText(files.join(folder, `${key}.json`));
   return v.parse(schema, JSON.parse(text));
 }
 
 async function append(folder: string, key: number, bytes: Uint8Array): Promise<boolean> {
-  const { size } = await descriptionOf(folder, key);
+  const { size } = await readMetadata(folder, key);
   const free = await files.freeBytes(folder);
   const file = await files.open(files.join(folder, String(key)), 'append');
   try {
@@ -103,7 +104,7 @@ async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraft
   const stored: StoredDraftFile[] = [];
   for (const name of names.filter((one) => /^\d+\.json$/.test(one))) {
     const key = Number.parseInt(name);
-    const file = await descriptionOf(folder, key).catch(() => null);
+    const file = await readMetadata(folder, key).catch(() => null);
     const { size } = await files.stat(files.join(folder, String(key))).catch(() => ({ size: 0 }));
     if (file !== null) stored.push({ ...file, group, isWhole: size === file.size });
   }

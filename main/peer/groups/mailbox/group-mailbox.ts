@@ -35,7 +35,7 @@ export interface GroupMailboxOptions {
 export class GroupMailbox implements MailboxHandlers {
   readonly #ref: GroupRef;
   readonly #options: GroupMailboxOptions;
-  /** The search for file servers that began with switching on. A later decision of the user discards it. */
+  /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
   constructor(ref: GroupRef, options: GroupMailboxOptions) {
@@ -169,7 +169,10 @@ export class GroupMailbox implements MailboxHandlers {
     return ok(supply);
   }
 
-  /** If no server passes, nothing is recorded, so that an undecided group still gets the offer. */
+  /**
+   * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that an undecided group
+   * still gets the offer.
+   */
   async #adopt(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;
     if (this.#search === search && servers.length > 0 && !this.#usesFileServers)

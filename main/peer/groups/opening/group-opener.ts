@@ -107,7 +107,7 @@ export interface OpeningAttempt {
   started: Promise<unknown>;
   peer: PeerHandle | null;
   ready: PeerReadyEvent | null;
-  /** Set together with `commands` once the peer is ready. */
+  /** Set together with `openGroup` once the peer is ready. */
   conversation: Conversation | null;
   openGroup: OpenGroup | null;
   /** A fatal error has been reported. */
@@ -136,7 +136,7 @@ type Obstacle = Pick<
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
 const LEAVE_MAX_MS = 3_500;
-const dataIsGone: PeerError = {
+const DATA_IS_GONE: PeerError = {
   code: 'CORRUPT',
   message:
     'The data of this group is gone from its folder. Leave the group here, and join it again.',
@@ -468,7 +468,7 @@ export class GroupOpener {
     if (stored !== null && stored.group !== group) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.failed = true;
-      await this.#fail(attempt, dataIsGone);
+      await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
     const openedAt = wallNow();
@@ -489,7 +489,7 @@ export class GroupOpener {
     this.#options.store.rememberGroup({
       // The user may have muted or pinned the group while it was opening.
       ...(this.#options.store.group(this.#ref) ?? {
-        ...newRecord,
+        ...NEW_GROUP_SETTINGS,
         openedAt,
         activeAt: openedAt,
         joinedAt: openedAt,
@@ -536,7 +536,7 @@ function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestStat
 }
 
 /** Initial values in the record of a new group. */
-const newRecord = {
+const NEW_GROUP_SETTINGS = {
   title: '',
   readTo: null,
   notificationLevel: null,

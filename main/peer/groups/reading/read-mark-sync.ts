@@ -21,9 +21,12 @@ export interface ReadMarkSyncOptions {
   readonly pollStatus: () => PeerStatus | undefined;
   readonly readTo: () => Seq;
   readonly send: (seq: Seq, to: PeerId) => void;
-  /** Raises the read marks. False if none was lower. */
+  /** Raises the local read marks to `marks`. False if none has changed. */
   readonly raise: (marks: ReadMarks) => boolean;
-  /** Called after each count, until nothing is unread or the user reads here. */
+  /**
+   * Called after each count of unread messages that follows a read or a text on another device, until nothing is unread or the
+   * user reads here.
+   */
   readonly onReadElsewhere: (unread: number) => void;
 }
 
@@ -31,8 +34,8 @@ export class ReadMarkSync {
   readonly #options: ReadMarkSyncOptions;
   /** The user's other connected devices, each with the last position that it was sent or has sent. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
-  #own: ReadonlySet<PeerKey> = new Set();
-  #isSilencing = false;
+  #ownDevices: ReadonlySet<PeerKey> = new Set();
+  #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
   constructor(options: ReadMarkSyncOptions) {
@@ -40,7 +43,7 @@ export class ReadMarkSync {
   }
 
   get hasOtherDevice(): boolean {
-    return this.#own.size > 1;
+    return this.#ownDevices.size > 1;
   }
 
   get hasConnectedDevice(): boolean {
@@ -49,8 +52,10 @@ export class ReadMarkSync {
 
   onStatus(status: PeerStatus): void {
     const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
-    this.#own = new Set(own.map(({ key }) => key));
-    const near = status.peers.filter(({ connected, key }) => connected && this.#own.has(key));
+    this.#ownDevices = new Set(own.map(({ key }) => key));
+    const near = status.peers.filter(
+      ({ connected, key }) => connected && this.#ownDevices.has(key),
+    );
     this.#connected = new Map(
       near.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
     );
@@ -59,13 +64,13 @@ export class ReadMarkSync {
 
   onReadHere(): void {
     this.wasLastReadElsewhere = false;
-    this.#isSilencing = false;
+    this.#reportsReadElsewhere = false;
     this.#send();
   }
 
-  /** Takes any member's read receipt. */
+  /** Handles a read receipt. Those of other people are ignored. */
   onReceipt(who: PeerKey, readTo: Seq): void {
-    if (!this.#own.has(who)) return;
+    if (!this.#ownDevices.has(who)) return;
     const device = this.#connected.get(who);
     if (device !== undefined) device.knows = Math.max(device.knows, readTo);
     this.adopt({ readTo });
@@ -74,7 +79,7 @@ export class ReadMarkSync {
   adopt(marks: ReadMarks): void {
     if (!this.#options.raise(marks)) return;
     this.wasLastReadElsewhere = true;
-    this.#isSilencing = true;
+    this.#reportsReadElsewhere = true;
     // Forwarded, because two phones are connected only through a computer.
     this.#send();
   }
@@ -83,7 +88,7 @@ export class ReadMarkSync {
    * The user's other devices, whose texts imply that earlier messages were read. Empty in a group with topics: a text in
    * one topic implies nothing about the others.
    */
-  #answeringDevices(): ReadonlySet<PeerKey> {
+  #devicesImplyingRead(): ReadonlySet<PeerKey> {
     const status = this.#options.lastStatus() ?? this.#options.pollStatus();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
@@ -98,13 +103,13 @@ export class ReadMarkSync {
       isOwn &&
       payload.kind === 'text' &&
       device !== status?.key &&
-      this.#answeringDevices().has(device)
+      this.#devicesImplyingRead().has(device)
     );
   }
 
   /** The newest text that the user has written on another device. */
   lastSentElsewhereIn(entries: readonly Entry[]): Entry | undefined {
-    const devices = this.#answeringDevices();
+    const devices = this.#devicesImplyingRead();
     return entries.findLast(
       (one) =>
         one.kind === 'message' && devices.has(one.author) && payloadOf(one.body).kind === 'text',
@@ -113,14 +118,14 @@ export class ReadMarkSync {
 
   /** The user has written a text on another device. */
   onSentElsewhere(): void {
-    this.#isSilencing = true;
+    this.#reportsReadElsewhere = true;
   }
 
   /** Called after each count of unread messages, since a read mark may arrive before the messages that it covers. */
   onCounted(count: () => number): void {
-    if (!this.#isSilencing) return;
+    if (!this.#reportsReadElsewhere) return;
     const unread = count();
-    this.#isSilencing = unread > 0;
+    this.#reportsReadElsewhere = unread > 0;
     this.#options.onReadElsewhere(unread);
   }
 

@@ -17,7 +17,7 @@ import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './rec
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 
-/** The note about a newer group travels in this many others. */
+/** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;
 
 type Devices = Pick<OwnDevices, 'offeredBy'>;
@@ -25,7 +25,7 @@ type Devices = Pick<OwnDevices, 'offeredBy'>;
 export class FileMaker {
   readonly #store: RecoveryStore;
   readonly #devices: Devices;
-  /** Made, but not saved yet. */
+  /** The file that was made, until the user saves or discards it. */
   #draft: KnownRecoveryFile | null = null;
 
   constructor(store: RecoveryStore, devices: Devices) {

@@ -9,7 +9,7 @@ import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 
-/** The note around it is padded as well. */
+/** The least padded size of the sealed content. The enclosing note is padded as well. */
 const SMALLEST_BYTES = 384;
 
 function sealerOf(boxSecret: Uint8Array): Sealer {

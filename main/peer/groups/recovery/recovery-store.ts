@@ -41,7 +41,7 @@ const schema = v.object({
   isOfferDismissed: v.boolean(),
   /** This data began as a copy of another device's, and has an id of its own by now. */
   isCopy: v.optional(v.boolean()),
-  /** Stands in for `file.withheld` after that was lost to damage: all groups of that time. */
+  /** Stands in for `file.withheld` after that was lost to damage: all groups that this device had at that time. */
   withheld: v.optional(v.array(v.string())),
 });
 

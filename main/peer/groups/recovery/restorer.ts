@@ -1,5 +1,5 @@
 /**
- * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, reads there of newer groups, and
+ * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, learns of newer groups from their notes, and
  * retires the user's earlier devices, whose votes end with them.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
@@ -35,7 +35,7 @@ export class Restorer {
     this.#deps = deps;
   }
 
-  /** False if the disk refuses. */
+  /** Starts a restore. False if it could not be saved. */
   async begin(
     { groups, madeAt, secret }: RecoveryContent,
     retires: boolean,
@@ -104,15 +104,19 @@ export class Restorer {
     if (self === null || status.commit === 0 || status.progress !== null) return false;
     const near = status.peers.filter(isLive);
     // A peer's commit index is 0 until it has reported one.
-    const isLevel =
+    const hasPeersCommit =
       near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
     // Without a quorum, a note may still wait at an absent member.
-    const isCaughtUp = isLevel && status.established;
+    const isCaughtUp = hasPeersCommit && status.established;
     await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [id]);
     // This device was in the group before, unless its admission is still to come.
     if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
     const earlier = devicesOf(selfOf(status), status.members).filter(({ key }) => key !== self.key);
-    if (isLevel && earlier.length > 0 && earlier.every(({ departed }) => departed === true)) {
+    if (
+      hasPeersCommit &&
+      earlier.length > 0 &&
+      earlier.every(({ departed }) => departed === true)
+    ) {
       // The user has left the group since the file was made.
       await this.#deps.manager.leavePermanently(group);
       return true;

@@ -11,7 +11,7 @@ import { type RunningGroup, runningOf } from './running-group.ts';
 /** The most deferred notes per group. */
 const HELD_MAX = 64;
 
-/** The final notes before `from` have been applied. A fork renumbers entries, so it counts only for `fork`, the group's id then. */
+/** The final notes before `from` have been applied. A fork renumbers entries, so `from` is valid only while the group's id is `fork`. */
 export interface NoteCursor {
   readonly from: Seq;
   /** If absent, the id before any fork. */

@@ -25,7 +25,7 @@ export class Reconciler {
   repair(): void {
     if (this.#isRepairQueued) return;
     this.#isRepairQueued = true;
-    this.#inTurn(() => {
+    this.#enqueue(() => {
       this.#isRepairQueued = false;
       return this.#options.repair();
     }).catch((error: unknown) => this.#options.log.error('repair-failed', { why: String(error) }));
@@ -33,10 +33,10 @@ export class Reconciler {
 
   /** Queues a command, and a repair after it. */
   command<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    return this.#inTurn(work).finally(() => this.repair());
+    return this.#enqueue(work).finally(() => this.repair());
   }
 
-  #inTurn<Value>(work: () => Value | Promise<Value>): Promise<Value> {
+  #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
     const { save, turnMs } = this.#options;
     const done = this.#queue.then(work).finally(save);
     const ended = done.catch(() => null);

@@ -15,7 +15,7 @@ export interface RunningGroup {
   readonly status: PeerStatus;
 }
 
-/** Null unless the group is open and this device is a member. A `reported` status saves building the present one. */
+/** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
 export function runningOf(
   group: GroupSession | null,
   reported?: PeerStatus | null,
