@@ -7,14 +7,14 @@ import { holderOf, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
-import type { ReadMarkSync } from './read-mark-sync.ts';
+import type { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
 import type { ContentEvent } from './opening/group-opener.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import type { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle } from './peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
-import type { ReadState } from './read-state.ts';
+import type { ReadState } from './reading/read-state.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
 
@@ -55,14 +55,14 @@ export class EventTranslator {
   }
 
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
-    const answer = this.#group.readMarkSync.lastSentElsewhereIn(entries);
-    if (answer !== undefined) {
-      this.#group.readState.noteSentElsewhere(answer);
+    const sentElsewhere = this.#group.readMarkSync.lastSentElsewhereIn(entries);
+    if (sentElsewhere !== undefined) {
+      this.#group.readState.noteSentElsewhere(sentElsewhere);
       this.#group.readMarkSync.onSentElsewhere();
     }
     conversation?.addFinal(entries);
     this.#noteAuthors(entries);
-    this.#noteWriting(entries.filter(({ kind }) => kind === 'message'));
+    this.#noteLastSeen(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
     if (own !== undefined) this.#noteOrdered({ seq: own.seq });
   }
@@ -90,7 +90,7 @@ export class EventTranslator {
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
     const { author, id, n } = event.message;
     if (n !== null) this.#noteAuthors([event.message]);
-    this.#noteWriting([event.message]);
+    this.#noteLastSeen([event.message]);
     const status = this.#group.lastStatus;
     if (n !== null && status !== null && author === selfOf(status))
       this.#noteOrdered({ ids: [id] });
@@ -127,7 +127,7 @@ export class EventTranslator {
   }
 
   /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
-  #noteWriting(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+  #noteLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#group.lastStatus?.key)
@@ -155,7 +155,7 @@ export class EventTranslator {
   onListNotice(notice: ListNotice): void {
     const stored = this.#stored;
     if (stored !== null) this.#options.notifier.onListNotice(notificationFieldsOf(stored), notice);
-    this.#options.emit({ kind: 'list-turned', payload: notice });
+    this.#options.emit({ kind: 'list-notice', payload: notice });
   }
 
   onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {

@@ -30,7 +30,7 @@ export interface CardSource {
   /** Known for a direct chat even before it opens. */
   readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
-  readonly conversation: Pick<Conversation, 'newest' | 'unreadCount' | 'unreadIn'> | null;
+  readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
   /** The invite link being joined with; empty without one. */
   readonly invite: string;
   /** Why a new group could not be opened. */
@@ -49,7 +49,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     stored?.title ??
     inviteGroupName(invite);
   const diverged = status?.diverged === true || stored?.diverged === true;
-  const { mentions, count } = conversation?.unreadCount ?? { mentions: 0, count: 0 };
+  const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
@@ -66,14 +66,14 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     unread: count,
     mentions,
     ...(status?.topics && {
-      topics: { unread: conversation?.unreadIn ?? {}, muted: stored?.muted ?? [] },
+      topics: { unread: conversation?.unread.byTopic ?? {}, muted: stored?.muted ?? [] },
     }),
-    notificationLevel: stored?.announced ?? null,
+    notificationLevel: stored?.notificationLevel ?? null,
     ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
     ...(stored?.pinnedAt !== undefined && { isPinned: true }),
     ...(stored?.isArchived === true && { isArchived: true }),
     ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
-    reach: stored?.friends ?? null,
+    reach: stored?.inviteReach ?? null,
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',
@@ -101,7 +101,7 @@ export function ownMemberOf({ key, members }: PeerStatus): MemberEntry | null {
 
 /**
  * The title of a group. An unnamed group is titled with the other members' names; null while no other
- * member is known. A window shows equal names `once`; files and stored data have `each`.
+ * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
  */
 export function groupTitleOf(
   status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,

@@ -36,14 +36,9 @@ import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
 import type { EarlyStore } from '../node/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
-import {
-  Conversation,
-  type ConversationOptions,
-  EMPTY_CONVERSATION_VIEW,
-  type TopicReadState,
-} from './conversation.ts';
+import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
-import { ReadMarkSync } from './read-mark-sync.ts';
+import { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
 import {
   GroupOpener,
@@ -56,7 +51,8 @@ import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
-import { ReadState } from './read-state.ts';
+import { ReadState } from './reading/read-state.ts';
+import type { TopicReadState } from './reading/unread-tracker.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { countUnreplicated, hasRecipients } from './unreplicated.ts';
@@ -73,7 +69,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
-  /** A new group could not be opened: see {@link GroupOpener.refusal}. */
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly refused: () => void;
 }
 
@@ -92,7 +88,7 @@ export class GroupSession implements GroupHandlers {
   /** The user's person; null until the peer is ready. */
   #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
-  /** Only for a direct chat. They outlast its stored join. */
+  /** A direct chat's colours, cached here because the stored join that holds them may be removed first. */
   #colours: ChatColours | undefined;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
@@ -163,7 +159,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Null unless the group is open. */
   get open(): OpenGroup | null {
-    return this.phase.kind === 'open' ? (this.opener.attempt?.open ?? null) : null;
+    return this.phase.kind === 'open' ? (this.opener.attempt?.openGroup ?? null) : null;
   }
 
   get #presence(): PresenceView {
@@ -233,8 +229,8 @@ export class GroupSession implements GroupHandlers {
       colours: this.#chatColours(),
       status: this.#status,
       conversation: this.conversation,
-      invite: this.opener.attempt?.opening.invite ?? '',
-      error: this.opener.refusal?.error ?? null,
+      invite: this.opener.attempt?.params.inviteLink ?? '',
+      error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#options.relaySupply ?? null) !== null,
     });
@@ -246,7 +242,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Counts the unread messages now, so that the next snapshot is right about them. */
   async recountUnread(): Promise<void> {
-    await this.conversation?.recountUnread();
+    await this.conversation?.unread.recount();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
@@ -262,9 +258,9 @@ export class GroupSession implements GroupHandlers {
       pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.#stored()?.compared ?? [],
+      verifiedKeys: this.#stored()?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),
-      unread: conversation?.unread ?? null,
+      unread: conversation?.unread.inView ?? null,
     };
   }
 
@@ -327,7 +323,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.#options.store.setMute(this.ref, { announced: notificationLevel, mutedUntil });
+    this.#options.store.setMute(this.ref, { notificationLevel, mutedUntil });
     this.#options.changed();
     return null;
   }
@@ -425,20 +421,20 @@ export class GroupSession implements GroupHandlers {
         this.#self = person ?? key;
         const known = { group: bytesOfHex(group), self: this.#self, onFailed };
         const conversation = this.#createConversation(attempt, peer, known);
-        const open = new OpenGroup({
+        const openGroup = new OpenGroup({
           peer,
           conversation,
           group,
           site,
-          saveVerifiedKeys: (compared) => store.updateGroupLater(this.ref, { compared }),
+          saveVerifiedKeys: (verifiedKeys) => store.updateGroupLater(this.ref, { verifiedKeys }),
         });
-        return { conversation, open };
+        return { conversation, openGroup };
       },
-      onOpened: ({ opening }, peer, hasWaited) => {
+      onOpened: ({ params }, peer, hasWaited) => {
         this.#onStatus(peer.status());
         // A direct chat was on screen before the admission, and its next message notifies.
         if (hasWaited && this.#chatColours() === undefined)
-          notifier.onAdmitted(this.ref, inviteGroupName(opening.invite));
+          notifier.onAdmitted(this.ref, inviteGroupName(params.inviteLink));
       },
       onFinal: (attempt, entries) => {
         this.#events.onFinal(attempt.conversation, entries);
@@ -528,12 +524,12 @@ export class GroupSession implements GroupHandlers {
       ...known,
       views,
       folder: store.folderOf(this.ref),
-      wasTruncated: attempt.opening.fork !== undefined,
+      wasTruncated: attempt.params.fork !== undefined,
       commit: peer.status().commit,
       readTo: this.#stored()?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
       readPending: this.#stored()?.readPending,
-      answer: () => this.#stored()?.answer,
+      sentElsewhere: () => this.#stored()?.lastSentElsewhere,
       isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
       activeAt: this.#stored()?.activeAt,
       joinedAt: () => this.#stored()?.joinedAt ?? wallNow(),
@@ -552,7 +548,7 @@ export class GroupSession implements GroupHandlers {
         this.#events.onActivity(this.conversation?.newest ?? null);
       },
       onCounted: () => {
-        this.readMarkSync.onCounted(() => this.conversation?.unreadCount.count ?? 0);
+        this.readMarkSync.onCounted(() => this.conversation?.unread.total.count ?? 0);
         changed();
       },
       onUnread: (message) => this.#events.onUnread(message),

@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { refusalText } from '../error-text.ts';
+import { rejectionText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
@@ -42,7 +42,7 @@ export function readLinksOfDevice(text: string): Result<Links, string> {
   return isWhole ? ok([first, ...rest]) : err(damaged);
 }
 
-/** Durably makes this device one of the user's, with these groups to join. False if the disk refuses. */
+/** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
 type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
 
 export interface LinkRequestDeps {
@@ -151,7 +151,7 @@ export class LinkRequest {
   }
 
   #onError(error: PeerError): void {
-    this.#fail(hasEnded(error.code) ? t.devices.request.expired : refusalText(error));
+    this.#fail(hasEnded(error.code) ? t.devices.request.expired : rejectionText(error));
   }
 
   #fail(message: string): void {
