@@ -261,7 +261,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     askWhereFile: (name) => askSavePath(window, name),
     startDrag: (path) => startDrag(window.webContents, path),
     showProgress: (share) => showProgress(window, share),
-    hasTray: () => tray.hasPlace(),
+    hasTray: () => tray.isSupported(),
     installUpdate: () =>
       services.updates.take(() => void openExternalLink(releases ?? '', window.webContents, log)),
   });

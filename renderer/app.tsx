@@ -71,8 +71,8 @@ function Layout() {
       {hasGroups && sides.groups.shown && <GroupList sides={sides} />}
       <div
         className="app-main"
-        onPointerDown={isOpen ? undefined : sides.closeOver}
-        onFocus={isOpen ? undefined : sides.closeOver}
+        onPointerDown={isOpen ? undefined : sides.closeOverlay}
+        onFocus={isOpen ? undefined : sides.closeOverlay}
       >
         {!hasHead && <GroupsButton side={sides.groups} />}
         <JoinRequestNotice />

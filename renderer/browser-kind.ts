@@ -14,4 +14,4 @@ export const isWebView =
 
 /** A browser tab on an iPhone or iPad, as opposed to a Home Screen app. */
 export const isIphoneTab = standalone === false && !isWebView;
-export const isIphoneIcon = standalone === true;
+export const isIphoneHomeScreenApp = standalone === true;

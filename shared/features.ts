@@ -65,7 +65,7 @@ const CONNECTION_FEATURES =
   (1 << IS_LEARNER);
 
 /** The subset of `features` that an app needs to read other members' records. */
-export function readFeaturesIn(features: Features): Features {
+export function recordFeaturesIn(features: Features): Features {
   return (features & ~CONNECTION_FEATURES) >>> 0;
 }
 

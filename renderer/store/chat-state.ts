@@ -134,7 +134,7 @@ export interface AttentionState {
   /** When the user last left the conversation; null if they have not. */
   readonly leftAt: number | null;
   /** Missed messages have arrived, and the end has not been visible since. */
-  readonly returning: boolean;
+  readonly hasMissedMessages: boolean;
   /** The group had never been read on this computer, so messages from before the user joined don't count as unread. */
   readonly firstVisit: boolean;
   /** Number of unread messages from other members; a lower bound once it reaches UNREAD_MAX. */

@@ -516,11 +516,16 @@ function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>):
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
     // Missed messages count as read once their end is visible.
-    if (!attention.isViewingEnd || attention.returning || attention.seen < conversation.places)
+    if (
+      !attention.isViewingEnd ||
+      attention.hasMissedMessages ||
+      attention.seen < conversation.places
+    )
       return;
     const isSame =
       before.app.selected === app.selected && before.conversation.topic === conversation.topic;
-    const wasViewingEnd = before.attention.isViewingEnd && !before.attention.returning && isSame;
+    const wasViewingEnd =
+      before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSame;
     const isOld =
       before.attention.seen === attention.seen &&
       before.conversation.pending.length >= conversation.pending.length;

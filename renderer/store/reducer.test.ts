@@ -267,7 +267,7 @@ describe('the unread divider', () => {
       (_, part, events, at) => {
         const joined: ChatEvent = { kind: 'status-changed', payload: admitted(part) };
         const { attention } = after(opened(9, null), joined, come(100), lookAt, ...events);
-        expect(attention).toMatchObject({ dividerPlace: at, returning: true });
+        expect(attention).toMatchObject({ dividerPlace: at, hasMissedMessages: true });
       },
     );
 
@@ -279,7 +279,7 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['a', 'b'], isFirstVisit: true },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, returning: true });
+      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, hasMissedMessages: true });
     });
 
     test.each([
@@ -297,13 +297,13 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, returning: true });
+      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, hasMissedMessages: true });
     });
   });
 
   test.each([
-    ['all were read', 12, { dividerPlace: null, unseen: 0, returning: false }],
-    ['two are unread', 10, { dividerPlace: 11, unseen: 2, returning: true }],
+    ['all were read', 12, { dividerPlace: null, unseen: 0, hasMissedMessages: false }],
+    ['two are unread', 10, { dividerPlace: 11, unseen: 2, hasMissedMessages: true }],
   ])('a log that is fetched again, where %s', (_, readTo, expected) => {
     const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
@@ -337,7 +337,7 @@ describe('the unread divider', () => {
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
     test('are counted once each, below a single divider', () => {
-      const attention = { dividerPlace: 10, seen: 9, unseen: 6_041, returning: true };
+      const attention = { dividerPlace: 10, seen: 9, unseen: 6_041, hasMissedMessages: true };
       expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
       expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
       // A snapshot may hold some of them already.

@@ -100,7 +100,7 @@ const NOTHING_SEEN: AttentionState = {
   isDividerStale: false,
   cameAt: null,
   leftAt: null,
-  returning: false,
+  hasMissedMessages: false,
   firstVisit: false,
   unseen: 0,
 };
@@ -381,7 +381,7 @@ function attentionAt(
     seen: first === null ? places : first - 1,
     dividerPlace: first,
     dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
-    returning: first !== null || pending.length > 0,
+    hasMissedMessages: first !== null || pending.length > 0,
     unseen: count + pending.length,
   };
   return withDividerPlaced(attention, conversation);
@@ -412,7 +412,7 @@ function withVisit(
 ): AttentionState {
   if (isPresent) return { ...attention, cameAt: attention.cameAt ?? now };
   if (attention.cameAt === null) return attention;
-  const isDividerStale = attention.unseen === 0 && !attention.returning;
+  const isDividerStale = attention.unseen === 0 && !attention.hasMissedMessages;
   return { ...attention, cameAt: null, leftAt: now, isDividerStale };
 }
 
@@ -517,13 +517,13 @@ function attentionAfterPending(
   const { attention } = state;
   const { dividerPlace, isDividerStale, isViewingEnd, unseen } = attention;
   const missed = incoming.find((row) => !isHistory(state, row) && isMissed(state, row.sentAt));
-  const returning = attention.returning || missed !== undefined;
-  if (incoming[0] === undefined || (isViewingEnd && !returning)) return attention;
+  const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
+  if (incoming[0] === undefined || (isViewingEnd && !hasMissedMessages)) return attention;
   const first = isViewingEnd ? missed : incoming[0];
   const moves = dividerPlace === null || isDividerStale || (missed === undefined && unseen === 0);
   const divider = first !== undefined &&
     moves && { dividerMessage: first.id, isDividerStale: false };
-  return { ...attention, ...divider, returning, unseen: unseen + incoming.length };
+  return { ...attention, ...divider, hasMissedMessages, unseen: unseen + incoming.length };
 }
 
 function applyRows(state: ChatState, change: RowsChange): ChatState {
@@ -542,14 +542,14 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
     ({ sentAt = Infinity, seq }) =>
       seq <= change.missedTo || (usesMailbox(state.status) && isMissed(state, sentAt)),
   );
-  const returning = attention.returning || missed !== undefined;
+  const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   // While `isViewingEnd`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =
-    attention.isViewingEnd && !returning
+    attention.isViewingEnd && !hasMissedMessages
       ? { ...attention, seen: conversation.places }
       : {
           ...attention,
-          returning,
+          hasMissedMessages,
           // With no unread messages, the pending ones were seen before they became final.
           ...dividerAfter(attention, attention.unseen === 0 ? unseen : incoming, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
@@ -596,10 +596,10 @@ function dividerAfter(
 /** Viewing the end resets the unread count. The divider stays until messages arrive while the user is not looking. */
 function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
   const { attention, conversation } = state;
-  if (isViewingEnd === attention.isViewingEnd && !(isViewingEnd && attention.returning))
+  if (isViewingEnd === attention.isViewingEnd && !(isViewingEnd && attention.hasMissedMessages))
     return state;
   const next: AttentionState = isViewingEnd
-    ? { ...attention, isViewingEnd, seen: conversation.places, returning: false, unseen: 0 }
+    ? { ...attention, isViewingEnd, seen: conversation.places, hasMissedMessages: false, unseen: 0 }
     : { ...attention, isViewingEnd };
   return { ...state, attention: next };
 }
@@ -612,15 +612,15 @@ function applyReadElsewhere(state: ChatState, unread: number): ChatState {
     seen: conversation.places,
     dividerPlace: null,
     dividerMessage: null,
-    returning: false,
+    hasMissedMessages: false,
   };
   return { ...state, attention: { ...attention, ...(unread === 0 && allRead), unseen: unread } };
 }
 
 /** Sending removes the unread divider, unless missed messages remain unseen. */
 function clearDivider(state: ChatState): ChatState {
-  const { dividerPlace, returning } = state.attention;
-  if (dividerPlace === null || returning || isCatchingUp(state)) return state;
+  const { dividerPlace, hasMissedMessages } = state.attention;
+  if (dividerPlace === null || hasMissedMessages || isCatchingUp(state)) return state;
   return { ...state, attention: { ...state.attention, dividerPlace: null, dividerMessage: null } };
 }
 

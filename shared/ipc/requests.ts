@@ -200,7 +200,7 @@ export const RECOVERY_REQUESTS = {
 /** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
-  offerDeviceLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
+  offerPairingLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
   /** Confirms the device that shows this number, which then gets the user's groups. */
   confirmDevice: ask({ number: line }, done),
   /**

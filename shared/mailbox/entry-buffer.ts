@@ -13,7 +13,7 @@ const ENTRY_OVERHEAD = 256;
 const CLAIMS_MAX = 1_024;
 
 /** A checkpoint whose signature has been verified. */
-export interface SignedClaim extends CheckpointRecord {
+export interface VerifiedCheckpoint extends CheckpointRecord {
   readonly by: PeerKey;
 }
 
@@ -36,7 +36,7 @@ export function isHashChain(chainHash: ChainHash, { entries, prevHash }: EntryRu
 export class EntryBuffer {
   readonly #chainHash: ChainHash;
   readonly #byHash = new Map<string, Linked>();
-  readonly #claims = new Map<string, SignedClaim>();
+  readonly #claims = new Map<string, VerifiedCheckpoint>();
   #bytes = 0;
 
   constructor(chainHash: ChainHash) {
@@ -44,7 +44,7 @@ export class EntryBuffer {
   }
 
   /** The claims above the last {@link prune}, the highest first. */
-  get claims(): readonly SignedClaim[] {
+  get claims(): readonly VerifiedCheckpoint[] {
     return [...this.#claims.values()].sort((a, b) => b.seq - a.seq);
   }
 
@@ -69,7 +69,7 @@ export class EntryBuffer {
     return true;
   }
 
-  addClaim(claim: SignedClaim): void {
+  addCheckpoint(claim: VerifiedCheckpoint): void {
     this.#claims.set(claim.by + keyOf(claim.hash), claim);
     const [oldest] = this.#claims.keys();
     if (this.#claims.size > CLAIMS_MAX && oldest !== undefined) this.#claims.delete(oldest);

@@ -119,7 +119,7 @@ test('a text is left for a device that may lack a choice only once both lists ha
 
 test('a copy on a replaced relay leaves the receipt due', () => {
   const { machine, post, state } = afterReplacement();
-  machine.owe('refill');
+  machine.requireReceipt('refill');
   post(['x']);
   expect(state.receipt).toBe('refill');
 });
@@ -130,7 +130,7 @@ test('replaced relays that are gone hold nothing up', () => {
   const relays = machine.relays.map((url) =>
     RELAYS.includes(url) ? { url, state: 'read', tokens: 10 } : { url, state: 'out', tokens: 0 },
   );
-  machine.owe('due');
+  machine.requireReceipt('due');
   expect(plan({ relays })).toMatchObject({ kind: 'receipt', relays: RELAYS });
 });
 
@@ -164,7 +164,7 @@ test('a refill is answered once, and not beyond the day’s budget', () => {
 test('a text goes before a receipt, which leaves the last tokens alone', () => {
   const { machine, plan, write } = adaWith();
   const scarce = { relays: RELAYS.map((url) => ({ url, state: 'read', tokens: 1 })) };
-  machine.owe('due');
+  machine.requireReceipt('due');
   expect([plan().kind, plan(scarce).kind]).toEqual(['receipt', 'wait']);
   write();
   expect(plan(scarce).task).toBe('messages');
@@ -193,7 +193,7 @@ test('the read mark is posted for mail that has got its number here', () => {
 
 test('a post that fails delays only its own task', () => {
   const { machine, plan, post, write } = adaWith();
-  machine.owe('due');
+  machine.requireReceipt('due');
   post([]);
   expect(plan()).toEqual({ kind: 'wait', until: 20_000 });
   write();

@@ -33,7 +33,7 @@ import {
   correspondentOf,
   type Device,
   type GroupView,
-  knownOf,
+  correspondentOfDevice,
   type MailState,
   type Now,
   subscriptionsOf,
@@ -66,7 +66,7 @@ export interface PostedEvent {
   readonly storedAt: readonly string[];
 }
 
-export interface Claims {
+export interface DeliveryReport {
   readonly deliveries: readonly MailDelivery[];
   /** See `MailboxStatus.unposted`. */
   readonly unposted: number;
@@ -112,7 +112,7 @@ export class MailMachine {
   }
 
   #known(device: Device): Correspondent {
-    return knownOf(this.#state, this.group, device);
+    return correspondentOfDevice(this.#state, this.group, device);
   }
 
   /** A relay serves an event, whether or not this device can open it. */
@@ -190,7 +190,7 @@ export class MailMachine {
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
-      this.owe('due');
+      this.requireReceipt('due');
       this.pacing.heardText(now.monotonic);
       this.#reading.mailedTo = this.group.commit;
       this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
@@ -251,7 +251,7 @@ export class MailMachine {
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
-  owe(receipt: 'due' | 'refill'): void {
+  requireReceipt(receipt: 'due' | 'refill'): void {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
   }
 
@@ -269,11 +269,11 @@ export class MailMachine {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);
     const hasRead = relays.some((one) => one.state === 'read');
-    if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.owe('refill');
+    if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
     if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
     if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
     const { mailedTo, toldTo } = this.#reading;
-    if (toldTo < Math.min(mailedTo, situation.readTo)) this.owe('due');
+    if (toldTo < Math.min(mailedTo, situation.readTo)) this.requireReceipt('due');
     if (group.absent.length === 0) state.receipt = 'none';
     const needs = new Needs(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
@@ -361,7 +361,7 @@ export class MailMachine {
   finish(job: Job, letter: LetterFacts, events: readonly PostedEvent[], now: Now): boolean {
     const state = this.#state;
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
-      if (this.#isForAll(job)) this.owe(letter.receipt.wantsRefill ? 'refill' : 'due');
+      if (this.#isForAll(job)) this.requireReceipt(letter.receipt.wantsRefill ? 'refill' : 'due');
       // A second copy goes to one relay, whose own backoff paces it.
       if (job.task !== 'copy') this.pacing.failed(job.task, now.monotonic);
       return false;
@@ -382,7 +382,7 @@ export class MailMachine {
   }
 
   /** What the user may be told about their own records. */
-  claims(wall: number): Claims {
+  claims(wall: number): DeliveryReport {
     const { devices, self } = this.group;
     const needs = new Needs(this.#state, this.group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);

@@ -15,7 +15,7 @@ import {
   type Deposit,
   type Device,
   type GroupView,
-  knownOf,
+  correspondentOfDevice,
   type MailState,
   type OwnRecord,
   RETENTION_MS,
@@ -126,7 +126,7 @@ export class Needs {
 
   #readerOf(device: Device, relays: readonly string[], wall: number): Reader {
     const { key } = device.member;
-    const known = knownOf(this.#state, this.#group, device);
+    const known = correspondentOfDevice(this.#state, this.#group, device);
     const recipient = recipientOf(key);
     const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const isJoining = device.publishedBy !== key && !known.isIn;

@@ -78,7 +78,7 @@ export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
  * This device's delay before work that any device could do. It grows with the device's index in the directory, which staggers the
  * devices.
  */
-export function turnMsOf({ devices, self }: GroupView): number {
+export function staggerMsOf({ devices, self }: GroupView): number {
   const index = devices.findIndex(({ member }) => member.key === self);
   return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
 }
@@ -160,7 +160,7 @@ export class Planner {
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
-    const next = own ?? others[(turnMsOf(group) / TURN_MS) % Math.max(1, others.length)];
+    const next = own ?? others[(staggerMsOf(group) / TURN_MS) % Math.max(1, others.length)];
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
@@ -241,7 +241,7 @@ export class Planner {
   get #sharedDelayMs(): number {
     const { isPoster, relays } = this.#situation;
     const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
-    return (isPoster ? turnMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
+    return (isPoster ? staggerMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
   }
 
   #hasSpareTokens(): boolean {

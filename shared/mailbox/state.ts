@@ -186,7 +186,11 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
  * Like {@link correspondentOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
  * pending, up to this peer's commit index.
  */
-export function knownOf(state: MailState, group: GroupView, device: Device): Correspondent {
+export function correspondentOfDevice(
+  state: MailState,
+  group: GroupView,
+  device: Device,
+): Correspondent {
   return correspondentOf(state, device.member.key, device.seq ?? group.commit);
 }
 

@@ -243,7 +243,7 @@ export function hasHistory({ log }: ReplicaState): boolean {
 }
 
 /** True if the peer using `member.id` has the member's key and has not diverged. */
-export function speaksFor(s: ReplicaState, member: Pick<Member, 'id' | 'key'>): boolean {
+export function hasKeyOf(s: ReplicaState, member: Pick<Member, 'id' | 'key'>): boolean {
   if (member.id === s.self.id) return member.key === s.self.key;
   const peer = s.peers.get(member.id);
   return peer !== undefined && !peer.diverged && peer.key === member.key;
@@ -259,9 +259,9 @@ export function isQuorumOfEach(
 ): boolean {
   if (lists.length === 0) return false;
   const isOther = (member: VoterIds[number]): boolean =>
-    member.id !== s.self.id && has(member.id) && speaksFor(s, member);
+    member.id !== s.self.id && has(member.id) && hasKeyOf(s, member);
   if (needsAnotherVoter(s) && !lists.some((list) => list.some(isOther))) return false;
-  return lists.every((list) => isQuorum(list, (member) => has(member.id) && speaksFor(s, member)));
+  return lists.every((list) => isQuorum(list, (member) => has(member.id) && hasKeyOf(s, member)));
 }
 
 /** This peer's data may lack final entries, so it does not count as a quorum by itself (S12, M6, M7). */
@@ -323,7 +323,7 @@ export function isHandingOver(s: ReplicaState): boolean {
   if (set === null || set.seq > s.commitIndex || !isSelfVoter(s)) return false;
   return set.voters.some((voter) => {
     const peer = s.peers.get(voter.id);
-    return peer?.connected === true && !peer.leaving && speaksFor(s, voter);
+    return peer?.connected === true && !peer.leaving && hasKeyOf(s, voter);
   });
 }
 

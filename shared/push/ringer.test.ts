@@ -175,7 +175,7 @@ test.each([
   ['another-computer', 0],
 ])('an older page that is rung by %s ignores claims', (rungBy, count) => {
   const { ada, hear, now } = group({ rungBy });
-  ada.hearForElected([hear('hi')], now);
+  ada.addTextsForElected([hear('hi')], now);
   ada.read({ at: START, claimed: [1], released: [], rung: [] }, now);
   expect(ada.takeDue(now, true)).toHaveLength(count);
 });

@@ -163,7 +163,7 @@ export class Ringer {
    * Queues texts for the devices that this computer was elected to ring. Pass each text once, as it reaches the replica, because the
    * pages of those devices may get no letters.
    */
-  hearForElected(texts: readonly TextAlert[], now: Now): void {
+  addTextsForElected(texts: readonly TextAlert[], now: Now): void {
     const notBefore = now.monotonic + RECEIPT_MS;
     for (const { key } of texts.length === 0 ? [] : this.#rungBy('this-computer'))
       this.#enqueue(key, texts, now, { isThrottled: this.#isThrottled(key, now), notBefore });

@@ -52,7 +52,7 @@ export type WantedFile =
  * A call from the page to the worker. The result is: for `request` the request's result, for `file` a `File` or null, for
  * `device-links` the `DeviceLinks`, and for `open` and `close` null, once the group has opened or all peers have closed.
  */
-export type Question =
+export type WorkerCall =
   | { readonly kind: 'request'; readonly name: RequestName; readonly args: unknown }
   | { readonly kind: 'file'; readonly wanted: WantedFile }
   | { readonly kind: 'device-links' }
@@ -63,7 +63,7 @@ export type Question =
 export type PageMessage =
   | PushTargetMessage
   | { readonly kind: 'start'; readonly facts: PageFacts }
-  | { readonly kind: 'question'; readonly id: number; readonly question: Question }
+  | { readonly kind: 'question'; readonly id: number; readonly question: WorkerCall }
   | { readonly kind: 'webrtc'; readonly event: HostEvent }
   /** The page is on screen again, or the device has a network again. */
   | { readonly kind: 'returned' }

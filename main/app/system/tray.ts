@@ -34,7 +34,7 @@ export class TrayIcon {
   }
 
   /** Whether the desktop would show the icon. */
-  hasPlace(): Promise<boolean> {
+  isSupported(): Promise<boolean> {
     return showsIcons(this.#platform);
   }
 
@@ -45,7 +45,7 @@ export class TrayIcon {
       this.#tray = null;
       return false;
     }
-    if (!(await this.hasPlace())) return false;
+    if (!(await this.isSupported())) return false;
     this.#tray ??= this.#make();
     // The language may have changed.
     this.#tray.setContextMenu(this.#menu());

@@ -90,7 +90,8 @@ export class BanNotices {
   noteBan(): void {
     const { group, roster } = this.#deps;
     const { areForbidden } = group.learners;
-    if (areForbidden && !this.#wasForbidden && roster.hasShutOut && roster.isPoster) this.post();
+    if (areForbidden && !this.#wasForbidden && roster.hasForbiddenBrowsers && roster.isPoster)
+      this.post();
     if (!areForbidden) this.#postedAt = -Infinity;
     this.#wasForbidden = areForbidden;
   }

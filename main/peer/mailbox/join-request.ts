@@ -80,7 +80,7 @@ export function refusalTagOf(group: Uint8Array): string {
 }
 
 /** The 32-byte identifier by which a refusal notice lists one peer's request with one invite. */
-export function refusalMarkOf(group: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
+export function refusalIdOf(group: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
   return derive(group, 'refusal', invite + who);
 }
 

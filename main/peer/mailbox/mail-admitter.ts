@@ -1,5 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
-import { turnMsOf } from '../../../shared/mailbox/planner.ts';
+import { staggerMsOf } from '../../../shared/mailbox/planner.ts';
 import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
 import type { Member, Message } from '../../../shared/protocol/types.ts';
@@ -127,7 +127,7 @@ export class MailAdmitter {
       verifyAdmission(admission, verifySignature);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
     const isLive = Math.abs(wallNow() - createdAt) < LIVE_MS;
-    const turnAt = monotonicNow() + (isLive ? turnMsOf(this.#deps.roster.view) : 0);
+    const turnAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);
     const received = { ...request, createdAt, turnAt };
     this.#requests.set(
       admission.who,

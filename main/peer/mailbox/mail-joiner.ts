@@ -12,10 +12,10 @@ import { admissionFor, type Invitation } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import type { Greetings } from '../node/commands/greetings.ts';
 import type { PeerNetwork } from '../node/runtime/network.ts';
-import { refusalMarkOf, refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { refusalIdOf, refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
 import type { MailData, MailStore } from './mail-store.ts';
-import { hasMark } from './refusal-notice.ts';
+import { listsRefusal } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
 import type { Doorbells } from './ringing.ts';
@@ -110,8 +110,8 @@ export class MailJoiner {
   receive({ content, tag }: RelayItem): boolean {
     if (tag !== this.refusalTag) return false;
     const { invite, keys } = this.#deps;
-    const mark = refusalMarkOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
-    this.#hasNotice ||= hasMark(content, mark);
+    const mark = refusalIdOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
+    this.#hasNotice ||= listsRefusal(content, mark);
     return true;
   }
 

@@ -3,7 +3,7 @@
  * over a connection. A backlog is applied as one batch, so that removals come first and the rest in one agreed order.
  */
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
-import { EntryBuffer, type SignedClaim } from '../../../shared/mailbox/entry-buffer.ts';
+import { EntryBuffer, type VerifiedCheckpoint } from '../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
   type EntryRun,
@@ -161,7 +161,7 @@ export class MailReader {
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
-    for (const claim of this.#checkpointsIn(letter)) this.#entries.addClaim(claim);
+    for (const claim of this.#checkpointsIn(letter)) this.#entries.addCheckpoint(claim);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
@@ -191,17 +191,17 @@ export class MailReader {
   }
 
   /** The letter's checkpoints, and those among its records. */
-  #checkpointsIn(letter: Letter): readonly SignedClaim[] {
+  #checkpointsIn(letter: Letter): readonly VerifiedCheckpoint[] {
     const { state } = this.#deps;
     for (const { by, hash, seq, signature } of letter.checkpoints) {
       if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
       state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
     }
-    return [...letter.checkpoints, ...this.claimsAmong(recordsIn(letter))];
+    return [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))];
   }
 
   /** The valid CHECKPOINT records among these. */
-  claimsAmong(records: readonly Message[]): readonly SignedClaim[] {
+  checkpointsAmong(records: readonly Message[]): readonly VerifiedCheckpoint[] {
     const { group } = this.#deps;
     return records.flatMap((record) => {
       const payload =
@@ -294,8 +294,9 @@ export class MailReader {
       ({ run, sender, sentAt }) =>
         run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,
     );
-    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.machine.owe('refill');
-    else if (fresh.size > 0) state.machine.owe('due');
+    if (isDetached || (isBehind && state.data.receipt !== 'none'))
+      state.machine.requireReceipt('refill');
+    else if (fresh.size > 0) state.machine.requireReceipt('due');
     state.changed();
   }
 }

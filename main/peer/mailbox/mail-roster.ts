@@ -53,7 +53,7 @@ export class MailRoster {
     return group.refusalForLearner(key) !== null && key !== group.self && members.isLearner(key);
   }
 
-  get hasShutOut(): boolean {
+  get hasForbiddenBrowsers(): boolean {
     return this.#published.some(({ member }) => this.isForbiddenBrowser(member.key));
   }
 

@@ -280,7 +280,7 @@ export class MailService {
   noteReadMark(): void {
     const { roster, state } = this.#owner;
     const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
-    if (reads !== this.#pendingReads && !roster.hasQuorum) state.machine.owe('due');
+    if (reads !== this.#pendingReads && !roster.hasQuorum) state.machine.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();
   }
@@ -415,7 +415,7 @@ export class MailService {
     )
       return;
     state.data.leftOutAt = createdAt;
-    state.machine.owe('refill');
+    state.machine.requireReceipt('refill');
     state.changed();
   }
 

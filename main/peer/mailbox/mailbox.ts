@@ -5,7 +5,7 @@
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import type { Claims } from '../../../shared/mailbox/machine.ts';
+import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
 import {
   BACKLOG_MS,
   type MailboxStatus,
@@ -165,7 +165,7 @@ export class Mailbox {
     return this.#deliveryReport().deliveries;
   }
 
-  #deliveryReport(): Claims {
+  #deliveryReport(): DeliveryReport {
     const machine = this.#state?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
     machine.group = this.#roster.view;
@@ -318,7 +318,7 @@ export class Mailbox {
   #askForRefill(): void {
     if (this.#state === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
-    this.#state.machine.owe('refill');
+    this.#state.machine.requireReceipt('refill');
     this.#state.changed();
   }
 

@@ -6,7 +6,7 @@ import { bytesOfHex, hexOf } from '../bytes.ts';
 import { monotonicNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../node/membership/group-state.ts';
-import { refusalMarkOf, refusalTagOf } from './join-request.ts';
+import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { NoticePoster } from './notice-poster.ts';
 
@@ -16,7 +16,7 @@ const MARK_BYTES = 32;
 const MARKS_MAX = 128;
 
 /** Whether a notice refuses the request with this mark. */
-export function hasMark(notice: Uint8Array, mark: Uint8Array): boolean {
+export function listsRefusal(notice: Uint8Array, mark: Uint8Array): boolean {
   for (let at = 0; at < notice.length; at += MARK_BYTES)
     if (bytesEqual(notice.subarray(at, at + MARK_BYTES), mark)) return true;
   return false;
@@ -41,7 +41,7 @@ export class RefusalNotices {
   add({ invite, who }: Admission): void {
     const { group, roster } = this.#deps;
     if (group.current !== null && roster.isPoster && this.#marks.size < MARKS_MAX)
-      this.#marks.add(hexOf(refusalMarkOf(group.current.id, invite.key, who)));
+      this.#marks.add(hexOf(refusalIdOf(group.current.id, invite.key, who)));
   }
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */

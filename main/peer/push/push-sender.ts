@@ -139,7 +139,7 @@ export class PushSender implements Ringing {
       ({ author, sentAt }) =>
         sentAt >= Math.max(at.wall - FRESH_MS, computers.has(author) ? this.#deps.startedAt : 0),
     );
-    this.#ringer.hearForElected(this.#records.add(fresh, 'replica'), at);
+    this.#ringer.addTextsForElected(this.#records.add(fresh, 'replica'), at);
     this.#poll(false);
   }
 

@@ -77,11 +77,11 @@ export function MessageList(props: MessageListProps) {
 
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
-  const { dividerPlace, returning, unseen } = useChat((state) => state.attention);
+  const { dividerPlace, hasMissedMessages, unseen } = useChat((state) => state.attention);
   const { setViewingEnd, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
-  const list = useList(conversation, returning ? dividerPlace : null);
+  const list = useList(conversation, hasMissedMessages ? dividerPlace : null);
   useJumpOnSending(list);
   useDestination(list);
   useSearchHighlights(list.scroller);
@@ -96,8 +96,8 @@ function NumberedList(props: MessageListProps) {
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
     // Missed messages that just arrived may already extend beyond the viewport.
-    if (!isMoving) setViewingEnd(focused && atEnd && (!returning || showsEnd()));
-  }, [atEnd, focused, isMoving, returning, setViewingEnd, showsEnd]);
+    if (!isMoving) setViewingEnd(focused && atEnd && (!hasMissedMessages || showsEnd()));
+  }, [atEnd, focused, isMoving, hasMissedMessages, setViewingEnd, showsEnd]);
   useEffect(() => {
     if (!isOpening) setOpened(true);
   }, [isOpening]);

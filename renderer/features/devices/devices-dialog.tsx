@@ -82,7 +82,7 @@ function Overview(props: {
 }
 
 function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
-  const { offerDeviceLink } = useActions();
+  const { offerPairingLink } = useActions();
   const hasGroups = useChat(({ app }) => app.groups.some(({ state }) => state === 'open'));
   if (routes.length === 0) {
     return <p>{hasGroups ? t.devices.needsComputer : t.devices.needsGroup}</p>;
@@ -94,7 +94,7 @@ function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
         <button
           type="button"
           className="button"
-          onClick={() => void offerDeviceLink({ route: forPhone })}
+          onClick={() => void offerPairingLink({ route: forPhone })}
         >
           <Smartphone size={18} aria-hidden />
           {t.devices.addPhone}
@@ -103,7 +103,7 @@ function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
       <button
         type="button"
         className="button"
-        onClick={() => void offerDeviceLink({ route: 'computer' })}
+        onClick={() => void offerPairingLink({ route: 'computer' })}
       >
         <Laptop size={18} aria-hidden />
         {t.devices.linkComputer}

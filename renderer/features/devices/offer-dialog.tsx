@@ -57,7 +57,7 @@ function Predecessors({
 }
 
 function Step({ devices, offer, onRetire }: OfferProps) {
-  const { confirmDevice, endDeviceLink, offerDeviceLink } = useActions();
+  const { confirmDevice, endDeviceLink, offerPairingLink } = useActions();
   const words = t.devices.offer;
   const end = (label: string) => (
     <button type="button" className="button" onClick={() => void endDeviceLink()}>
@@ -114,7 +114,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
             <button
               type="button"
               className="button button-primary"
-              onClick={() => void offerDeviceLink({ route: offer.route })}
+              onClick={() => void offerPairingLink({ route: offer.route })}
             >
               {words.again}
             </button>
@@ -179,7 +179,7 @@ function PhoneCode(props: {
   readonly route: 'wifi' | 'site';
   readonly routes: DevicesView['routes'];
 }) {
-  const { offerDeviceLink } = useActions();
+  const { offerPairingLink } = useActions();
   const words = t.devices.offer;
   const choices = props.routes.filter((route) => route !== 'computer');
   return (
@@ -192,7 +192,7 @@ function PhoneCode(props: {
               oneOf="route"
               words={words.routes[route]}
               checked={route === props.route}
-              onChange={() => void offerDeviceLink({ route })}
+              onChange={() => void offerPairingLink({ route })}
             />
           ))}
         </div>

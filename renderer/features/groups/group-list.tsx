@@ -53,7 +53,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const side = useModalFocus(over);
   function choose(ref: GroupCard['ref'] | null): void {
     void selectGroup({ group: ref });
-    sides.closeOver();
+    sides.closeOverlay();
   }
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- The keys come from its controls.

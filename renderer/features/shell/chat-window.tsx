@@ -46,7 +46,7 @@ export function ChatWindow(props: {
   readonly sides: Sidebars;
 }) {
   const { phase, sides } = props;
-  const { closeOver, details } = sides;
+  const { closeOverlay, details } = sides;
   const isNarrow = details.over || sides.isStacked;
   const { endSearch, run } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
@@ -74,7 +74,7 @@ export function ChatWindow(props: {
       data-searching={isSearching && !isNarrow}
       data-stacked={sides.isStacked}
     >
-      <div className="window-centre" onPointerDown={closeOver} onFocus={closeOver}>
+      <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
         <Header situation={situation} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
@@ -107,7 +107,7 @@ export function ChatWindow(props: {
         </main>
       </div>
       {details.shown && (details.over || !isSearching) && (
-        <DetailsPanel over={details.over} situation={situation} onClose={closeOver} />
+        <DetailsPanel over={details.over} situation={situation} onClose={closeOverlay} />
       )}
     </div>
   );

@@ -30,7 +30,7 @@ export interface Sidebars {
   readonly isStacked: boolean;
   /** Another screen hides the conversation, so its messages are not being read. */
   readonly isCovering: boolean;
-  readonly closeOver: () => void;
+  readonly closeOverlay: () => void;
 }
 
 export function useSidebars(): Sidebars {
@@ -77,7 +77,7 @@ export function useSidebars(): Sidebars {
   }, [over]);
 
   return {
-    closeOver: () => setOver(null),
+    closeOverlay: () => setOver(null),
     isCovering: isTouch && (isListing || isDetailing),
     isStacked: isTile && !isWide,
     groups: {

@@ -15,7 +15,7 @@ import {
   isSelfVoter,
   isStandingDown,
   newestVoterSet,
-  speaksFor,
+  hasKeyOf,
 } from '../state.ts';
 import type { Member, VoterSet } from '../types.ts';
 
@@ -66,7 +66,7 @@ function mayGo(s: ReplicaState): boolean {
  */
 function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
   const knows = (voter: Member): boolean =>
-    speaksFor(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
+    hasKeyOf(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
   return isQuorum(voters, knows) || voters.every((one) => knows(one) || !isVoterConnected(s, one));
 }
 

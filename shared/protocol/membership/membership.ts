@@ -24,7 +24,7 @@ import {
   isSelfVoter,
   activeVoterSets,
   newestVoterSet,
-  speaksFor,
+  hasKeyOf,
   wallNow,
 } from '../state.ts';
 import {
@@ -285,7 +285,7 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
 /** True if no voter has this id, or only an absent voter that a joining peer can replace. */
 function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
-  return voter === undefined || (!speaksFor(s, voter) && isAway(s, id));
+  return voter === undefined || (!hasKeyOf(s, voter) && isAway(s, id));
 }
 
 /** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
@@ -312,7 +312,7 @@ function renewed(s: ReplicaState, voter: Member): Member {
 
 /** The voter itself is connected, not another key under its id. */
 export function isVoterConnected(s: ReplicaState, voter: Member): boolean {
-  return isConnected(s, voter.id) && speaksFor(s, voter);
+  return isConnected(s, voter.id) && hasKeyOf(s, voter);
 }
 
 /**

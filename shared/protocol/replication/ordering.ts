@@ -70,7 +70,7 @@ export function allowanceForStrangers(): TokenBucket {
 }
 
 /** Charges a stranger's messages to the rate limit; false if they exceed it. */
-export function takeNonVoterTokens(
+export function takeStrangerTokens(
   s: ReplicaState,
   peer: PeerState,
   messages: readonly Message[],

@@ -10,7 +10,7 @@ import type { Accept, Ack, Behind } from '../messages.ts';
 import { send } from '../output.ts';
 import { quorumSeq } from '../quorum.ts';
 import type { Leading, FollowerProgress } from '../roles.ts';
-import { type ReplicaState, activeVoterSets, speaksFor } from '../state.ts';
+import { type ReplicaState, activeVoterSets, hasKeyOf } from '../state.ts';
 import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '../types.ts';
 
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
@@ -173,7 +173,7 @@ function resumable(s: ReplicaState): Leading | null {
 /** Advances the commit index to the last entry of this epoch that a quorum of each active voter set has stored. */
 export function advanceCommit(s: ReplicaState, role: Leading): void {
   const storedBy = (member: Member): Seq => {
-    if (!speaksFor(s, member)) return 0;
+    if (!hasKeyOf(s, member)) return 0;
     if (member.id === s.self.id) return role.ownStored;
     return role.progress.get(member.id)?.matched ?? 0;
   };

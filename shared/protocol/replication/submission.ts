@@ -15,7 +15,7 @@ import { type Offer, type Submit, type Tentative, type Want, sameRun } from '../
 import {
   type Submission,
   forgetHeld,
-  takeNonVoterTokens,
+  takeStrangerTokens,
   hold,
   lookUp,
   readMessage,
@@ -183,7 +183,7 @@ export function orderOwn(s: ReplicaState): void {
 export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void {
   const { role } = s;
   const from = peer.id;
-  if (isStranger(s, peer) && !takeNonVoterTokens(s, peer, submit.messages)) return;
+  if (isStranger(s, peer) && !takeStrangerTokens(s, peer, submit.messages)) return;
   if (role.kind === 'leading' || role.kind === 'leading-provisionally') {
     orderSubmissions(
       s,

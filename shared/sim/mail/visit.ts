@@ -197,7 +197,7 @@ export class Visit {
     this.#number();
     for (const { id, letter } of letters) this.machine.read(letter, [id], Infinity, this.now);
     const hasGap = replica.detached.length > 0 || this.#numbered.size > 0;
-    if (fresh.length > 0) this.machine.owe(hasGap ? 'refill' : 'due');
+    if (fresh.length > 0) this.machine.requireReceipt(hasGap ? 'refill' : 'due');
     for (const event of inbox) if (event.tag !== null && this.isMember) this.#takeTagged(event);
     return inbox.length > 0;
   }

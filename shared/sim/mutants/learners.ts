@@ -102,7 +102,7 @@ export const learnerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: '    return peer?.connected === true && !peer.leaving && speaksFor(s, voter);',
+        find: '    return peer?.connected === true && !peer.leaving && hasKeyOf(s, voter);',
         replace: '    return peer !== undefined || voter.id !== s.self.id;',
       },
     ],

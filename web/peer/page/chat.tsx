@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect } from 'react';
 import { create } from 'zustand';
 import { App } from '../../../renderer/app.tsx';
-import { isIphoneIcon, isIphoneTab } from '../../../renderer/browser-kind.ts';
+import { isIphoneHomeScreenApp, isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { Banner } from '../../../renderer/features/shell/banner.tsx';
 import { HostHint } from '../../../renderer/features/shell/chat-window.tsx';
 import { LoadingScreen } from '../../../renderer/features/shell/phase-cards.tsx';
@@ -107,7 +107,7 @@ function ChatPage(props: {
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
   const isEmptyIcon = useChat(
-    ({ app }) => isIphoneIcon && app.groups.length === 0 && app.selected === null,
+    ({ app }) => isIphoneHomeScreenApp && app.groups.length === 0 && app.selected === null,
   );
   // The colour tokens are `light-dark()` pairs.
   useEffect(() => {

@@ -6,7 +6,7 @@
 import { ifStored } from '../../../renderer/store/site-storage.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import type { Question } from '../messages.ts';
+import type { WorkerCall } from '../messages.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
@@ -14,19 +14,21 @@ export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
 const STORAGE_KEY = `lockstep held texts ${new URL('.', location.href).href}`;
 
 /** The requests that restore the held texts, in replay order: first the drafts, then the unsent messages, which are put above the draft. */
-function heldTexts(): readonly Question[] {
-  return ifStored(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as Question[]) ?? [];
+function heldTexts(): readonly WorkerCall[] {
+  return (
+    ifStored(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as WorkerCall[]) ?? []
+  );
 }
 
 function forgetTexts(): void {
   ifStored(() => localStorage.removeItem(STORAGE_KEY));
 }
 
-function holdText(question: Question): void {
+function holdText(question: WorkerCall): void {
   if (question.kind !== 'request' || !['saveDraft', 'sendMessage'].includes(question.name)) return;
   const { group, text, topic } = question.args as Args<'saveDraft'>;
   const name = question.name === 'saveDraft' ? 'saveDraft' : 'returnToDraft';
-  const replay: Question = { kind: 'request', name, args: { group, text, topic } };
+  const replay: WorkerCall = { kind: 'request', name, args: { group, text, topic } };
   const all = heldTexts();
   const drafts = all.filter((one) => one.kind === 'request' && one.name === 'saveDraft');
   const held = [...drafts, replay, ...all.slice(drafts.length)];

@@ -1,5 +1,5 @@
 /** An iPhone's Home Screen app has storage of its own. It opens the address that the tab had when its manifest was inserted. */
-import { isIphoneIcon } from '../../../renderer/browser-kind.ts';
+import { isIphoneHomeScreenApp } from '../../../renderer/browser-kind.ts';
 import type { OfferedParcel } from '../messages.ts';
 
 const PARCEL = /^#move=(\d*)\.?(.*)$/;
@@ -14,7 +14,7 @@ export function insertManifest({ keepsAddress }: { readonly keepsAddress: boolea
 /** A Home Screen app starts with the same URL fragment every time, so the fragment counts only until it has been used. */
 export function isFragmentUsed(): boolean {
   try {
-    return isIphoneIcon && localStorage.getItem(USED) === location.hash;
+    return isIphoneHomeScreenApp && localStorage.getItem(USED) === location.hash;
   } catch {
     // Storage is blocked; the worker finds that out and says so.
     return false;
@@ -22,14 +22,14 @@ export function isFragmentUsed(): boolean {
 }
 
 export function noteFragmentUsed(): void {
-  if (isIphoneIcon && location.hash !== '') localStorage.setItem(USED, location.hash);
+  if (isIphoneHomeScreenApp && location.hash !== '') localStorage.setItem(USED, location.hash);
 }
 
 /** The parcel in the address of an icon that an earlier release has made (worker/hand-over.ts). A tab only removes it. */
 export function parcelInAddress(): OfferedParcel | null {
   const [, until, parcel] = PARCEL.exec(location.hash) ?? [];
   if (parcel === undefined) return null;
-  if (isIphoneIcon && !isFragmentUsed()) return { parcel, until: Number(until) };
+  if (isIphoneHomeScreenApp && !isFragmentUsed()) return { parcel, until: Number(until) };
   history.replaceState(history.state, '', location.pathname + location.search);
   return null;
 }

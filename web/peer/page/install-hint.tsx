@@ -6,7 +6,7 @@ import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
 import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
-import { isIphoneIcon, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
+import { isIphoneHomeScreenApp, isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
@@ -52,7 +52,7 @@ export function closeInstallOffer(): void {
 
 function useCanInstall(): boolean {
   const isPhoneTab =
-    useMediaQuery('(pointer: coarse) and (display-mode: browser)') && !isIphoneIcon;
+    useMediaQuery('(pointer: coarse) and (display-mode: browser)') && !isIphoneHomeScreenApp;
   const keeps = useChat(({ app }) => app.capabilities.retention === 'everything');
   return isIphoneTab || (isPhoneTab && keeps && !isWebView);
 }

@@ -1,7 +1,7 @@
 /** The page's end of the worker. */
 import type { HostCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { TabObstacle, PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
 type ForRenderer = Exclude<WorkerMessage, { kind: 'webrtc' }>;
 
@@ -50,7 +50,7 @@ export class WorkerClient {
     this.#worker.postMessage(message, []);
   }
 
-  ask(question: Question): Promise<unknown> {
+  ask(question: WorkerCall): Promise<unknown> {
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve, reject) => {

@@ -27,7 +27,7 @@ import { setAppLanguage, speakOfDevices, t } from '../../../shared/i18n/texts.ts
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
-import type { PageFacts, PageMessage, Question, WorkerMessage } from '../messages.ts';
+import type { PageFacts, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
@@ -213,7 +213,7 @@ export class BrowserHost {
     }
   }
 
-  async #answer(question: Question): Promise<unknown> {
+  async #answer(question: WorkerCall): Promise<unknown> {
     if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
       this.#suspender.noteUse();
     if (question.kind === 'request') {

@@ -102,7 +102,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     this.#linked?.renewId();
   }
 
-  async offerDeviceLink({ route }: Args<'offerDeviceLink'>): Promise<null> {
+  async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
     if (this.#routes().includes(route)) await (await this.#load()).linking.offer(route);
     return null;
   }

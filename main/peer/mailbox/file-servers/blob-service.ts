@@ -92,7 +92,7 @@ export class BlobService implements FileMailer {
       announce: () => {
         this.#news.made++;
         // The owed receipt is stored, so the news outlasts a restart.
-        state.machine.owe('due');
+        state.machine.requireReceipt('due');
       },
       isOwnDevice: (key) => group.isSelf(key),
       isClosed: () => this.#isClosed,
@@ -284,7 +284,7 @@ export class BlobService implements FileMailer {
     const [{ local, sender }, { self }] = [this.#files, this.#context];
     const own = recent.filter(({ author }) => author === self);
     if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
-      this.#deps.state.machine.owe('due');
+      this.#deps.state.machine.requireReceipt('due');
     this.#had = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;

@@ -3,7 +3,7 @@
  * replica those entries that a trusted checkpoint covers, a part at a time.
  */
 import { type HistoryOffer, offerIdOf } from '../../../../shared/mailbox/blob-section.ts';
-import { isHashChain, type SignedClaim } from '../../../../shared/mailbox/entry-buffer.ts';
+import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
   decodeRun,
@@ -34,7 +34,7 @@ const JOB = 'history';
 export interface HistoryLoaderDeps extends BlobContext {
   readonly core: CoreRunner;
   readonly group: GroupState;
-  readonly reader: Pick<MailReader, 'adopt' | 'claimsAmong'>;
+  readonly reader: Pick<MailReader, 'adopt' | 'checkpointsAmong'>;
   readonly spool: PartSpool;
 }
 
@@ -44,7 +44,7 @@ type Failure = DownloadFailure | 'useless';
 /** A history that is one hash chain. */
 interface Verified {
   /** The voters' checkpoints that agree with the history, in log order. */
-  readonly claims: readonly Pick<SignedClaim, 'by' | 'seq'>[];
+  readonly claims: readonly Pick<VerifiedCheckpoint, 'by' | 'seq'>[];
   /** The last seq of each part. */
   readonly ends: readonly Seq[];
 }
@@ -116,7 +116,7 @@ export class HistoryLoader {
       if (received.trustedTo > (data.checkpoint?.seq ?? 0)) data.checkpoint = offer.checkpoint;
       reader.adopt();
       // Letters can bring the rest.
-      if (data.seen > this.#commit) state.machine.owe('refill');
+      if (data.seen > this.#commit) state.machine.requireReceipt('refill');
       data.seen = 0;
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
@@ -166,7 +166,7 @@ export class HistoryLoader {
         voterSets.set(one.seq, hexOf(one.hash));
         for (const { key } of votersIn(one)) voters.add(key);
       }
-      for (const one of reader.claimsAmong(records))
+      for (const one of reader.checkpointsAmong(records))
         if (voterSets.get(one.seq) === hexOf(one.hash)) claims.push({ by: one.by, seq: one.seq });
       ends.push(last.seq);
       this.#report((index + 1) / offer.parts.length / 2);

@@ -11,7 +11,7 @@ import {
   type StoredCheckpoint,
 } from '../../../../shared/mailbox/blob-section.ts';
 import { encodeRun, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
-import { turnMsOf } from '../../../../shared/mailbox/planner.ts';
+import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
@@ -121,7 +121,7 @@ export class HistorySender {
     if (servers === '') return;
     const due = this.#dueDevices;
     this.#turnAt =
-      due.length === 0 ? null : (this.#turnAt ?? monotonicNow() + turnMsOf(roster.view));
+      due.length === 0 ? null : (this.#turnAt ?? monotonicNow() + staggerMsOf(roster.view));
     if (this.#turnAt === null) return;
     if (isFlushing || this.#turnAt <= monotonicNow())
       this.jobs.offer(JOB, '', () => this.#seal(due));

@@ -1,6 +1,6 @@
 /** The peers that are dialled without backoff, and what is known of a member that has announced nothing. */
 import { expect, test, vi } from 'vitest';
-import { FEATURE, OWN_FEATURES, readFeaturesIn } from '../../../../shared/features.ts';
+import { FEATURE, OWN_FEATURES, recordFeaturesIn } from '../../../../shared/features.ts';
 import { displayNamesOf } from '../../../../shared/names.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { Members, type MembersDeps } from './members.ts';
@@ -48,8 +48,8 @@ function olgas(
 }
 
 test.each([
-  [{ hasMailKeys: true }, readFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
-  [{ isLearner: true }, readFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
+  [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
+  [{ isLearner: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
   [{}, undefined],
 ])('a member with %j that has announced no features is taken to have %s', (signs, features) => {
   expect(olgas([[5, 0]], signs)[0]?.features).toBe(features);

@@ -2,7 +2,7 @@
 import {
   type Features,
   FEATURES_OF_MAIL_APPS,
-  readFeaturesIn,
+  recordFeaturesIn,
   hasLearnerFlag,
 } from '../../../../shared/features.ts';
 import { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
@@ -61,7 +61,7 @@ export class Members {
 
   constructor(deps: MembersDeps) {
     this.#deps = deps;
-    this.#features.set(deps.group.self, readFeaturesIn(deps.features));
+    this.#features.set(deps.group.self, recordFeaturesIn(deps.features));
     this.#profile = new GroupProfile(deps.group.isSigned, () => deps.group.roster);
     this.#topics = new Topics(deps.group.isSigned);
     this.mail = new MailDirectory({ isSigned: deps.group.isSigned, verify: verifySignature });
@@ -208,7 +208,7 @@ export class Members {
   }
 
   onConnected({ id, key }: ConnectedPeer, features: Features): void {
-    this.#features.set(key, readFeaturesIn(features));
+    this.#features.set(key, recordFeaturesIn(features));
     if (hasLearnerFlag(features)) this.#announcedLearners.add(key);
     else this.#announcedLearners.delete(key);
     this.#connected.set(id, key);

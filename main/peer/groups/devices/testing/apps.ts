@@ -203,7 +203,7 @@ export class TestApp {
   }
 
   async offerLink(route: LinkRoute = 'computer'): Promise<string> {
-    await this.devices.offerDeviceLink({ route });
+    await this.devices.offerPairingLink({ route });
     const { offer } = this.view;
     return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
   }
