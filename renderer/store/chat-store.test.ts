@@ -366,3 +366,22 @@ test.each([
   }
   expect(shown).toEqual(['new']);
 });
+
+test('every message that one render needs is looked up, however many there are', async () => {
+  const chat = createChatStore(openFake(1).bridge);
+  await settle();
+  for (let i = 0; i < 250; i += 1) chat.actions.needMessage(`quoted ${i}`);
+  await settle();
+  expect(chat.store.getState().referenced.size).toBe(250);
+  chat.close();
+});
+
+test('a cached screen shows at once, and is reported as read only with the first snapshot', async () => {
+  const fake = openFake(2);
+  const chat = createChatStore(fake.bridge, { app: appView(), snapshot: endingWith(1) });
+  chat.actions.setViewingEnd(true);
+  expect([chat.store.getState().conversation.seq, asked(fake, 'markRead')]).toEqual([1, []]);
+  await settle();
+  expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 2 }]);
+  chat.close();
+});

@@ -310,11 +310,12 @@ function createReferences(
     saveDraftTarget(draftTarget);
   }
 
-  /** Looks up the messages that one render needs in one request. Those beyond {@link LOOKUP_BATCH_MAX} are dropped. */
+  /** Looks up the messages that one render needs in as few requests as possible. */
   async function load(): Promise<void> {
     const group = store.getState().app.selected;
     const messages = [...wanted].slice(0, LOOKUP_BATCH_MAX);
-    wanted.clear();
+    for (const message of messages) wanted.delete(message);
+    if (wanted.size > 0) ignoreFailure(load());
     if (group === null) return;
     const rows = await bridge.findMessages({ group, messages });
     if (store.getState().app.selected === group)

@@ -80,3 +80,7 @@ test('normalisation ignores case, accents and Unicode composition', () => {
   expect(nameMatches('Ada Lovelace', 'ce')).toBe(false);
   expect(nameMatches('Łukasz İnan', 'lukasz in')).toBe(true);
 });
+
+test('a kind that is a property of every object is no kind', () => {
+  expect(parseSearch('has:constructor has:__proto__').has).toEqual([]);
+});

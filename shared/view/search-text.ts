@@ -156,8 +156,7 @@ export function parseSearch(query: string): ParsedSearch {
 }
 
 function kindsNamed(name: string): readonly AttachmentKind[] {
-  const kind = KINDS[name.toLowerCase()];
-  return kind === undefined ? [] : [kind];
+  return Object.entries(KINDS).flatMap(([word, kind]) => (word === name.toLowerCase() ? kind : []));
 }
 
 /** A half-open range of a text, UTF-16 units. */

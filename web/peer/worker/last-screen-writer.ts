@@ -102,7 +102,10 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
 }
 
 function beforeConnecting({ mailbox, ...status }: PeerStatus): PeerStatus {
-  const members = status.members.map(({ heard: _, ...member }) => member);
+  const members = status.members.map((entry) => {
+    const { heard: _, ...member } = entry;
+    return member;
+  });
   const relays = mailbox?.relays.map(({ url }) => ({ url, state: 'connecting' as const })) ?? [];
   return {
     ...disconnectedStatus(status),
