@@ -135,10 +135,10 @@ async function runSubcommand([name, ...others]: readonly string[]): Promise<numb
 }
 
 async function printResult(
-  { code, words, note }: SubcommandResult,
+  { code, output, note }: SubcommandResult,
   stream: Writable = code === 0 ? process.stdout : process.stderr,
 ): Promise<number> {
-  await writeAndFlush(stream, `${words}\n`);
+  await writeAndFlush(stream, `${output}\n`);
   if (typeof note === 'string') await writeAndFlush(process.stderr, `${note}\n`);
   return code;
 }

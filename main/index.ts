@@ -184,7 +184,7 @@ async function exitBeforeReady(code: number): Promise<void> {
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: AppCommandLine,
-  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'room' | 'webRtc'>,
+  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'quota' | 'webRtc'>,
   pages: PhonePages,
 ): typeof openPeer {
   const asked = {
@@ -223,7 +223,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const services = openGroups(line, store, views, { isFocused, emit, toFront });
-  const { manager, discovery, pages, room, windowSession } = services;
+  const { manager, discovery, pages, quota, windowSession } = services;
   const tray = openTray(store, toFront);
   const sleepBlocker = keepAwake(store);
   const run = (command: UiCommand): void => {
@@ -244,7 +244,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     }
     applyTextSize(window, now);
     for (const part of [manager, discovery, tray, sleepBlocker]) void part.applySettings();
-    void room.evictToLimit();
+    void quota.evictToLimit();
     applyToSystem(now, before, loginArgs);
   };
   const system = createSystemHandlers({
@@ -253,7 +253,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     windowSession,
     store,
     pages,
-    room,
+    quota,
     applySettings,
     openLink: (url) => openExternalLink(url, window.webContents, log),
     getLinkPreview: (url) => getLinkPreview(window, url),
@@ -311,10 +311,10 @@ function openGroups(
     invited: (link, name) => void windowSession.startScreen.enterAs(link, name),
     changed: () => manager.changed(),
   });
-  const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+  const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
   const relaySupply = relaySupplyFor(line, store.folder);
-  const around = { nearby: discovery, room, mailbox: relaySupply, webRtc: openWebRtc() };
+  const around = { nearby: discovery, quota, mailbox: relaySupply, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
@@ -366,7 +366,7 @@ function openGroups(
     notifications,
     pages,
     suspend,
-    room,
+    quota,
     updates,
     user,
     windowSession,

@@ -479,7 +479,7 @@ export interface FileState {
   /** The file is downloaded only on request, because the user deleted the local copy or the disk quota is full. */
   readonly isHeldBack: boolean;
   /** The local user sent the file, or has played it on this computer. */
-  readonly isHeard: boolean;
+  readonly isPlayedOrOwn: boolean;
   /** Other members, online or offline, known to have the complete file. */
   readonly holders: readonly PeerKey[];
   /** The browsers known to have had the complete file. They are no `holders`, since their storage can vanish. */
@@ -520,7 +520,7 @@ export type PeerEvent =
       /** The member who created the fork. */
       readonly by: PersonKey;
       /** This peer follows the fork without asking the user, because it was connected to that member (fork-policy.ts). */
-      readonly isHere: boolean;
+      readonly followsAutomatically: boolean;
       /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */
       readonly roots: Uint8Array;
     }

@@ -112,7 +112,7 @@ test('the whole history is exported to a verifiable file', async () => {
   await app.saveScreenshots('export');
   await exporting.getByRole('button', { name: t.export.save }).click();
   await exporting.getByText(t.export.savedAs(path)).waitFor();
-  const { code, words } = await verifyFile(path);
-  expect([code, words]).toEqual([0, expect.stringContaining(`#1 to #${lastOf(MESSAGES)}:`)]);
+  const { code, output } = await verifyFile(path);
+  expect([code, output]).toEqual([0, expect.stringContaining(`#1 to #${lastOf(MESSAGES)}:`)]);
   expect(app.complaints).toEqual([]);
 });

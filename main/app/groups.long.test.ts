@@ -24,7 +24,7 @@ import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { NotifiableMessage } from '../peer/groups/notifier.ts';
 import type { GroupSettings } from '../peer/groups/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
-import { entryAt, FakeNode, ready, statusAt } from '../peer/groups/testing/fake-node.ts';
+import { entryAt, FakePeer, ready, statusAt } from '../peer/groups/testing/fake-peer.ts';
 import { createGroupFixture, openSession } from '../peer/groups/testing/group-fixture.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { formatInvite } from '../peer/keys/invite.ts';
@@ -57,7 +57,7 @@ let store: SettingsStore;
 let sent: RendererEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
-let node: FakeNode;
+let node: FakePeer;
 /** Messages passed to the notifier. */
 let news: NotifiableMessage[];
 /** Edits, deletions and hidings passed to the notifier. */
@@ -76,7 +76,7 @@ beforeEach(() => {
   news = [];
   corrections = [];
   entered = [];
-  node = new FakeNode();
+  node = new FakePeer();
   begin();
 });
 

@@ -13,7 +13,7 @@ import type { GroupManager } from '../peer/groups/group-manager.ts';
 import { FIRST_PROPOSED_PORT } from '../peer/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
-import { FakeNode, ready } from '../peer/groups/testing/fake-node.ts';
+import { FakePeer, ready } from '../peer/groups/testing/fake-peer.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 
 const log = createLogger({ level: 'silent' });
@@ -22,7 +22,7 @@ const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
 let root: string;
 let store: SettingsStore;
-let node: FakeNode;
+let node: FakePeer;
 let manager: GroupManager;
 let windowSession: WindowSession;
 /** The clipboard's text, and how often the app has read it. */
@@ -32,7 +32,7 @@ let timesRead: number;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
   store = openSettingsStore(root, log);
-  node = new FakeNode();
+  node = new FakePeer();
   copied = '';
   timesRead = 0;
 });

@@ -26,7 +26,7 @@ export interface SystemHandlerOptions {
   readonly windowSession: Pick<WindowSession, 'startScreen'>;
   readonly store: SettingsStore;
   readonly pages: Pick<PhonePages, 'serve'>;
-  readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
+  readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly inspectors: Pick<InspectorWindows, 'inspect' | 'openLab'>;
   /** Applies changed settings. */
   readonly applySettings: (settings: Settings, before: Settings) => void;
@@ -50,7 +50,7 @@ export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Handlers<typeof SYSTEM_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
-  const { hasTray, openLink, room, showProgress, inspectors, installUpdate, windowSession } =
+  const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, windowSession } =
     options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
@@ -105,7 +105,7 @@ export function createSystemHandlers(
       installUpdate();
       return null;
     },
-    getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),
     hasTray,
     servePage: ({ group }) =>
       manager.get(group)?.phase.kind === 'open'

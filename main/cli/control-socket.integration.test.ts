@@ -18,9 +18,9 @@ test.skipIf(process.platform === 'win32')(
     const isRoot = process.getuid?.() === 0;
     if (isRoot) process.seteuid?.(NOBODY);
     try {
-      const { code, words } = await runStatusCommand(folder, false);
+      const { code, output } = await runStatusCommand(folder, false);
       expect(code).toBe(1);
-      expect(words).toBe(`Only root and the user to whom ${folder} belongs can ask its peer.`);
+      expect(output).toBe(`Only root and the user to whom ${folder} belongs can ask its peer.`);
     } finally {
       if (isRoot) process.seteuid?.(0);
       rmSync(folder, { recursive: true });

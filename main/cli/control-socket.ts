@@ -200,23 +200,23 @@ function bySocketPath<T>(folder: string, use: (path: string) => T): T {
 /** `lockstep status`: the status of the peer that runs on this data folder. */
 export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
   const status = await queryControlSocket(folder, 'status');
-  if (!status.ok) return { code: 1, words: status.error };
+  if (!status.ok) return { code: 1, output: status.error };
   const { value } = status;
-  const words = asJson
+  const output = asJson
     ? JSON.stringify(value)
     : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
-  return { code: 0, words };
+  return { code: 0, output };
 }
 
 /** `lockstep invite`: an invite link from the peer that runs on this data folder. */
 export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
   const invite = await queryControlSocket(folder, 'invite');
-  if (!invite.ok) return { code: 1, words: invite.error };
+  if (!invite.ok) return { code: 1, output: invite.error };
   // A page's URL works in a browser, wherever the peer itself listens.
-  if (invite.value?.startsWith('http') === true) return { code: 0, words: invite.value };
+  if (invite.value?.startsWith('http') === true) return { code: 0, output: invite.value };
   return invite.value === null
-    ? { code: 1, words: 'This peer has not found its group yet.' }
-    : { code: 0, words: invite.value, note: localLinkWarning(invite.value) };
+    ? { code: 1, output: 'This peer has not found its group yet.' }
+    : { code: 0, output: invite.value, note: localLinkWarning(invite.value) };
 }
 
 /** Sends a request to the peer that runs on this data folder. The error is a message for the user. */

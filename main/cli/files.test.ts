@@ -25,7 +25,7 @@ async function send(bytes: Uint8Array | string, options = {}) {
     drop: async () => steps.push('dropped'),
     end: async () => 'digest',
   };
-  const files = { hasRoom: async () => true, take: async () => intake };
+  const files = { hasRoom: async () => true, startImport: async () => intake };
   const peer = { files, messages: { sendFile: (file: unknown) => steps.push(file) } };
   const said = { text: '', onWarning: () => steps.push('warned'), ...options };
   const outcome = await sendFileAt(peer as unknown as Peer, path, said, 1);

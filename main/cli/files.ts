@@ -56,7 +56,7 @@ async function sendCopy(
   if (!(await peer.files.hasRoom(stats.size))) {
     return badCommandAsync(`this computer’s disk has no room for ${path}`);
   }
-  const intake = await peer.files.take();
+  const intake = await peer.files.startImport();
   if (intake === null) return badCommandAsync('the group is not open yet');
   const copied = await withSourceAt(path, async (original) => {
     const { metadata, parts } = isUnchanged

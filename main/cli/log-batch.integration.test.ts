@@ -34,7 +34,7 @@ test('a running peer exports its pending messages as a closed one does, and send
   valueOf(await hiding);
   const options = [{ label: 'Noon', seats: 0 }];
   valueOf(await peer.messages.sendList({ text: 'When?', style: 'poll', isSingle: true, options }));
-  const intake = await peer.files.take();
+  const intake = await peer.files.startImport();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
   const picture = { media: 'picture', width: 1, height: 1, thumbnail: THUMBNAIL } as const;

@@ -186,7 +186,7 @@ export class HeadlessSession {
         return;
       case 'fork-offered':
         this.#offeredFork = event.roots;
-        if (event.isHere) this.fork('follow');
+        if (event.followsAutomatically) this.fork('follow');
         break;
       case 'ready':
         this.#shown = event.commit;

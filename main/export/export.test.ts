@@ -105,8 +105,8 @@ test('a JSON export verifies', async () => {
   const text = await textOf(jsonExportOf(sourceFor(honest)));
   const { entries } = JSON.parse(text) as { readonly entries: readonly object[] };
   expect(entries[3]).toMatchObject({ seq: 4, author: ada.key, text: 'Who is coming? 🛶' });
-  const { code, words } = await verified(text);
-  expect(words).toMatch(/^The chain holds from #1 to #5: .*\nAll 4 messages are signed/);
+  const { code, output } = await verified(text);
+  expect(output).toMatch(/^The chain holds from #1 to #5: .*\nAll 4 messages are signed/);
   expect(code).toBe(0);
 });
 
@@ -135,8 +135,8 @@ test('an export from 5cbec3fa with every kind of message and raw control charact
 });
 
 test('an export without final entries verifies, and is reported as empty', async () => {
-  const { code, words } = await verified(await textOf(jsonExportOf(sourceFor([]))));
-  expect([code, words]).toEqual([0, 'The file has no entries.']);
+  const { code, output } = await verified(await textOf(jsonExportOf(sourceFor([]))));
+  expect([code, output]).toEqual([0, 'The file has no entries.']);
 });
 
 test('tampering is detected', async () => {
@@ -154,8 +154,8 @@ test('tampering is detected', async () => {
     ['', 'The file ends too early'],
   ] as const;
   for (const [changed, fault] of tries) {
-    const { code, words } = await verified(changed);
-    expect([code, words]).toEqual([1, expect.stringContaining(fault)]);
+    const { code, output } = await verified(changed);
+    expect([code, output]).toEqual([1, expect.stringContaining(fault)]);
   }
   expect((await verifyFile(join(folder, 'nowhere'))).code).toBe(2);
 });
@@ -185,7 +185,7 @@ test('an export still verifies after an editor has reformatted it', async () => 
   for (const each of tries) expect(await verified(each), each).toMatchObject({ code: 1 });
   writeFileSync(join(folder, 'tried.json'), Buffer.from(text, 'latin1'));
   const damaged = await verifyFile(join(folder, 'tried.json'));
-  expect(damaged).toMatchObject({ code: 1, words: expect.stringContaining('not saved as UTF-8') });
+  expect(damaged).toMatchObject({ code: 1, output: expect.stringContaining('not saved as UTF-8') });
 });
 
 test('every format can be exported from the log alone', async () => {
@@ -210,10 +210,10 @@ test('every format can be exported from the log alone', async () => {
 
 test('a forged message is reported', async () => {
   const forged = liar.write(TEXT, Buffer.from('Ben pays.'));
-  const { code, words } = await verified(
+  const { code, output } = await verified(
     await textOf(jsonExportOf(sourceFor([...honest, forged]))),
   );
-  expect([code, words]).toEqual([
+  expect([code, output]).toEqual([
     1,
     expect.stringContaining('1 of 5 messages are not signed by their authors: #6.'),
   ]);

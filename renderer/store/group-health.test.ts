@@ -174,10 +174,10 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
 ];
 
 test.each(cases)('case %#', (part, kind, sentence) => {
-  const situation = describeGroupHealth(status(part));
-  const { detail, headline, label } = situation;
+  const health = describeGroupHealth(status(part));
+  const { detail, headline, label } = health;
   const words = headline === label ? detail : `${headline} ${detail}`;
-  expect({ kind: situation.kind, sentence: words }).toEqual({ kind, sentence });
+  expect({ kind: health.kind, sentence: words }).toEqual({ kind, sentence });
 });
 
 describe('labels and hints', () => {

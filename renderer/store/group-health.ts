@@ -89,15 +89,16 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   const { progress } = status;
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
   const quorum = viewQuorum(status);
-  const { away, here } = peopleOf(status);
-  const others = here.filter((person) => !person.isSelf);
+  const { offline, online } = peopleOf(status);
+  const others = online.filter((person) => !person.isSelf);
   const partnerIs = others.length > 0 ? t.status.online : partnerSeen || t.direct.label;
   const label =
     status.direct === undefined
-      ? t.situation.members(here.length + away.length, here.length)
+      ? t.situation.members(online.length + offline.length, online.length)
       : partnerIs;
   // A single member can be a quorum: its messages are then final although no other member has them.
-  if (others.length === 0 && (away.length > 0 || !status.established)) return alone(label, away);
+  if (others.length === 0 && (offline.length > 0 || !status.established))
+    return alone(label, offline);
   if (status.established) return established(status, label, others);
   if (status.voters.length === 0) return opening(label);
   if (status.synchronising) return synchronising(status, label);
@@ -135,8 +136,8 @@ function removed(by: string, { key, members }: PeerStatus): HealthCase {
   };
 }
 
-function alone(label: string, away: readonly Person[]): HealthCase {
-  const detail = t.situation.alone(awaitedAmong(away));
+function alone(label: string, offline: readonly Person[]): HealthCase {
+  const detail = t.situation.alone(awaitedAmong(offline));
   return {
     kind: 'alone',
     tone: 'waiting',

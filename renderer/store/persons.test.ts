@@ -39,11 +39,11 @@ const now = status({
 
 test('a person has one name and one face, and is online if any device is', () => {
   expect(peopleOf(now)).toMatchObject({
-    here: [
+    online: [
       { key: ann, isSelf: true },
       { key: ben, name: 'Ben', id: 5 },
     ],
-    away: [],
+    offline: [],
   });
   expect(authorName(now, bensPhone)).toBe('Ben');
   expect(avatarColourOf(now, bensPhone)).toBe(avatarColourOf(now, ben));
@@ -52,11 +52,11 @@ test('a person has one name and one face, and is online if any device is', () =>
 
 test('a person stays in the list when their first device is retired, or all are, and goes when removed', () => {
   const namesWith = (...parts: object[]) => {
-    const { away, here } = peopleOf({
+    const { offline, online } = peopleOf({
       ...now,
       members: members.map((one, i) => ({ ...one, ...parts[i] })),
     });
-    return [...here, ...away].map(({ name }) => name);
+    return [...online, ...offline].map(({ name }) => name);
   };
   const [retired, removed] = [{ removed: true, retired: true }, { removed: true }];
   expect(namesWith({}, retired)).toEqual(['Ann', 'Ben']);

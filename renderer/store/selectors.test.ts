@@ -37,7 +37,7 @@ describe('members', () => {
   test('show their route, unless all are connected directly', () => {
     const waysOf = (farLinks: PeerStatus['farLinks']): readonly string[] => {
       const now = status({ farLinks });
-      return peopleOf(now).here.map((person) => describeRoute(now, person));
+      return peopleOf(now).online.map((person) => describeRoute(now, person));
     };
     expect(waysOf([])).toEqual(['', '', '']);
     expect(waysOf([{ to: 3, through: null }])).toEqual([
@@ -49,32 +49,34 @@ describe('members', () => {
   });
 
   const seen = (part: Partial<PeerStatus>) => {
-    const { away, here } = peopleOf(status(part));
-    return { here: here.map((p) => p.name), away: away.map((p) => p.name) };
+    const { offline, online } = peopleOf(status(part));
+    return { online: online.map((p) => p.name), offline: offline.map((p) => p.name) };
   };
   const many = [1, 2, 3, 5, 7].map((id) => ({ ...member(id), voter: id < 4 }));
 
   test('are sorted online first, the user at the top, then by name', () => {
     expect(
       seen({ members: many, peers: [peer(2, { suspected: true }), peer(3), peer(7)], leader: 7 }),
-    ).toEqual({ here: ['Ann', 'Chiara', 'Grete'], away: ['Ben Okafor', 'Edda'] });
+    ).toEqual({ online: ['Ann', 'Chiara', 'Grete'], offline: ['Ben Okafor', 'Edda'] });
   });
 
   test('a leader that is reachable only through another peer is online', () => {
-    expect(seen({ peers: [peer(2), peer(3, { connected: false })] }).away).toEqual([]);
+    expect(seen({ peers: [peer(2), peer(3, { connected: false })] }).offline).toEqual([]);
   });
 
   test('of two members with one id, the one connected under it is online', () => {
     const other = { ...member(4), id: 2, voter: false };
     const members = [...status().members, other];
     expect(seen({ members })).toEqual({
-      here: ['Ann', 'Ben Okafor', 'Chiara'],
-      away: ['Dmitri'],
+      online: ['Ann', 'Ben Okafor', 'Chiara'],
+      offline: ['Dmitri'],
     });
     const peers = [peer(2, { key: other.key }), peer(3)];
-    expect(seen({ members, peers }).away).toEqual(['Ben Okafor']);
+    expect(seen({ members, peers }).offline).toEqual(['Ben Okafor']);
     // The user's own id may be duplicated too.
-    expect(seen({ members: [{ ...other, id: 1 }, ...status().members] }).away).toEqual(['Dmitri']);
+    expect(seen({ members: [{ ...other, id: 1 }, ...status().members] }).offline).toEqual([
+      'Dmitri',
+    ]);
     expect(nameOf(status({ members }), 2)).toBe('Ben Okafor');
   });
 });

@@ -79,7 +79,7 @@ export interface Person {
   readonly colour: number;
   readonly isSelf: boolean;
   readonly isLeader: boolean;
-  readonly isHere: boolean;
+  readonly isOnline: boolean;
   readonly isAdmin: boolean;
   /** The member joined without an invite from any member. */
   readonly isUninvited: boolean;
@@ -151,8 +151,8 @@ export function describeNamesake(status: PeerStatus | null, who: PersonKey): str
 }
 
 /** The route to an online member as text; empty if all members are connected directly. */
-export function describeRoute(status: PeerStatus | null, { id, isHere, isSelf }: Person): string {
-  if (status === null || status.farLinks.length === 0 || isSelf || !isHere) return '';
+export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf }: Person): string {
+  if (status === null || status.farLinks.length === 0 || isSelf || !isOnline) return '';
   const link = status.farLinks.find(({ to }) => to === id);
   if (link === undefined) return t.people.way.direct;
   if (link.through === null) return t.people.way.internet;
@@ -195,8 +195,8 @@ export function isAlone({ id, leader, peers }: PeerStatus): boolean {
 
 /** All current members, sorted by name and split into online (the user first) and offline. */
 export function peopleOf(status: PeerStatus): {
-  readonly here: readonly Person[];
-  readonly away: readonly Person[];
+  readonly online: readonly Person[];
+  readonly offline: readonly Person[];
 } {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
@@ -220,7 +220,7 @@ export function peopleOf(status: PeerStatus): {
       isSelf: selfOf(member) === selfOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
-      isHere: isThis || isResponsive || isLeader || isHeard,
+      isOnline: isThis || isResponsive || isLeader || isHeard,
       isAdmin: member.admin === true,
       isUninvited: member.uninvited === true,
     };
@@ -229,8 +229,8 @@ export function peopleOf(status: PeerStatus): {
   const rank = ({ isSelf }: Person): number => (isSelf ? 0 : 1);
   const inOrder = people.toSorted((a, b) => rank(a) - rank(b) || t.compare(a.name, b.name));
   return {
-    here: inOrder.filter((person) => person.isHere),
-    away: inOrder.filter((person) => !person.isHere),
+    online: inOrder.filter((person) => person.isOnline),
+    offline: inOrder.filter((person) => !person.isOnline),
   };
 }
 
@@ -239,7 +239,7 @@ export function peopleOf(status: PeerStatus): {
  * current device gets an offline entry.
  */
 function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
-  const weight = ({ isHere, isLeader }: Person): number => Number(isHere) + Number(isLeader);
+  const weight = ({ isOnline, isLeader }: Person): number => Number(isOnline) + Number(isLeader);
   const best = new Map(
     devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
   );
@@ -254,7 +254,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
           colour: avatarColourOf(status, key),
           isSelf: isSelf(status, key),
           isLeader: false,
-          isHere: false,
+          isOnline: false,
           isAdmin: false,
           isUninvited: false,
         },
@@ -265,8 +265,8 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
  * The offline members of whom any one would receive the unsent messages: “Ben or Cleo”. Empty if there are too many to
  * name.
  */
-export function awaitedAmong(away: readonly Person[]): string {
-  return away.length > AWAITED_MAX ? '' : t.or(away.map(({ name }) => name));
+export function awaitedAmong(offline: readonly Person[]): string {
+  return offline.length > AWAITED_MAX ? '' : t.or(offline.map(({ name }) => name));
 }
 
 /**
@@ -316,9 +316,9 @@ export function lostVoters(
 
 /** Whether other members are online, all offline, or there are none. */
 export function otherMembersPresence(status: PeerStatus): 'here' | 'away' | 'none' {
-  const { away, here } = peopleOf(status);
-  if (here.length > 1) return 'here';
-  return away.length > 0 ? 'away' : 'none';
+  const { offline, online } = peopleOf(status);
+  if (online.length > 1) return 'here';
+  return offline.length > 0 ? 'away' : 'none';
 }
 
 /** Whether the user is the group's only admin. Counts persons, since leaving takes all of the user's devices along. */

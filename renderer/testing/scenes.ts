@@ -163,7 +163,7 @@ function showing(rows: readonly Row[], part: Partial<PeerStatus> = {}): Scene {
     isWanted: false,
     sources: 1,
     isHeldBack: false,
-    isHeard: true,
+    isPlayedOrOwn: true,
     holders: [],
     isUndelivered: false,
     repairs: 0,

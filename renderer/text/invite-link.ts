@@ -2,7 +2,7 @@
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { reachOf } from './reach.ts';
+import { addressScopeOf } from './reach.ts';
 
 /** The link's seed addresses, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {
@@ -16,7 +16,7 @@ export function isMailLink(link: string): boolean {
 
 /** Whether the link works only on its creator's network. */
 export function isLanOnlyLink(link: string): boolean {
-  return !isMailLink(link) && reachOf(seedsIn(link)) === 'network';
+  return !isMailLink(link) && addressScopeOf(seedsIn(link)) === 'network';
 }
 
 /** Wraps a link in one sentence for the recipient. `download` is the page that has the app, if there is one. */

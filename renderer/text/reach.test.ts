@@ -1,6 +1,6 @@
 /** Tests that an invite is never reported to work from where it cannot. */
 import { expect, test } from 'vitest';
-import { isReachableFromInternet, reachOf } from './reach.ts';
+import { isReachableFromInternet, addressScopeOf } from './reach.ts';
 
 test.each([
   ['computer', ['1:127.0.0.1:6001', 'localhost:6001', '2:[::1]:6001']],
@@ -13,7 +13,7 @@ test.each([
   ['everywhere', ['chat.example.org:6001']],
   ['everywhere', ['your group']],
 ] as const)('%s: %j', (reach, places) => {
-  expect(reachOf(places)).toBe(reach);
+  expect(addressScopeOf(places)).toBe(reach);
 });
 
 test.each([

@@ -2,7 +2,7 @@
 import type { PeerId, Reachability } from '../../shared/model.ts';
 
 /** Where a peer can be reached from: this computer only, the local network, or the internet. */
-export type Reach = 'computer' | 'network' | 'everywhere';
+export type AddressScope = 'computer' | 'network' | 'everywhere';
 
 /** Loopback hosts. */
 const LOOPBACK = /^(?:127\.|localhost$|\[::1\]$)/;
@@ -23,7 +23,7 @@ export function isDhtAddress(address: string): boolean {
  * The widest reach among these addresses, each `HOST:PORT` or `ID:HOST:PORT`. Nothing can be inferred from a malformed
  * one.
  */
-export function reachOf(addresses: readonly string[]): Reach {
+export function addressScopeOf(addresses: readonly string[]): AddressScope {
   const hosts = addresses.map((address) =>
     address.replace(/^\d+:(?=.*:)/, '').replace(/:\d+$/, ''),
   );
@@ -44,5 +44,5 @@ export function isReachableFromInternet(
 ): boolean {
   const isFound = (address: string): boolean =>
     anywhere === 'on' || !address.startsWith(`${self}:`);
-  return reachOf(addresses.filter(isFound)) === 'everywhere';
+  return addressScopeOf(addresses.filter(isFound)) === 'everywhere';
 }

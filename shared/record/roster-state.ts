@@ -56,7 +56,7 @@ export const PENDING_SEQ: Seq = Infinity;
 
 type State = Pick<
   RosterState,
-  'admittedDevices' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isChat'
+  'admittedDevices' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isDirect'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -69,7 +69,7 @@ export class RosterState {
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
   /** The group was founded as a direct chat, so it admits no second person until its DIRECT record is applied. */
-  readonly isChat: boolean;
+  readonly isDirect: boolean;
   /** Excluded devices, each with its removal or retirement record. A removal replaces a retirement. */
   readonly removed: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
@@ -86,7 +86,7 @@ export class RosterState {
     this.invites = new Map(from.invites);
     this.proofs = new Map(from.proofs);
     this.direct = from.direct;
-    this.isChat = from.isChat;
+    this.isDirect = from.isDirect;
   }
 
   /** The current devices of the admins. */
@@ -286,7 +286,7 @@ export class RosterState {
     if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';
     const known = this.invites.get(invite.key);
     if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
-    if (this.isChat && this.direct === null && invite.device === undefined) return 'unknown';
+    if (this.isDirect && this.direct === null && invite.device === undefined) return 'unknown';
     if (this.direct !== null && invite.device === undefined) {
       if (invite.key !== this.direct.invite) return 'invalid';
       if (this.#personCount > 1) return 'used';

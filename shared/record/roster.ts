@@ -72,12 +72,12 @@ export class Roster {
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `forks`: the group's forks, in log order. `isChat`: see {@link RosterState.isChat}. */
+  /** `forks`: the group's forks, in log order. `isDirect`: see {@link RosterState.isDirect}. */
   constructor(
     founder: PeerKey,
     checks: RosterChecks,
     forks: readonly ForkPoint[] = [],
-    isChat = false,
+    isDirect = false,
   ) {
     this.#checks = checks;
     this.#forks = new ForkHistory(forks);
@@ -92,7 +92,7 @@ export class Roster {
       invites: new Map(),
       proofs: new Map(),
       direct: null,
-      isChat,
+      isDirect,
     });
   }
 

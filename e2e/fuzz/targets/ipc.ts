@@ -17,7 +17,7 @@ import {
   NO_NOTES,
   NOT_DIRECT,
   UNUSED_MAILBOX,
-} from '../../../main/peer/groups/testing/fake-node.ts';
+} from '../../../main/peer/groups/testing/fake-peer.ts';
 import { checkOptions } from '../../../main/peer/node/peer-options.ts';
 import { joiningStatus } from '../../../main/peer/node/runtime/status.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
@@ -212,7 +212,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     askWhere,
     askWhereFile: askWhere,
     openLink,
-    room: { bytes: 0, isFull: false },
+    quota: { bytes: 0, isFull: false },
     // No fuzz input may reach the internet.
     getLinkPreview: async () => null,
     showProgress,

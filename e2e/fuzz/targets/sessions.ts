@@ -187,7 +187,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
       identity: acceptor,
       hello: () => helloOf(acceptor.publicKey),
       keys: () => Promise.resolve([key]),
-      secret: () => null,
+      firstEntryHash: () => null,
       credentials: () => credentials,
       greeted: () => null,
       proven: ({ hello: theirs }) => {

@@ -80,7 +80,7 @@ async function temporaryCopy(
   if (open === null) return refuse(t.errors.notOpen);
   const name = await nameOf(open, message);
   if (!isAllowed(name)) return refuse(t.files.onlySaved);
-  return open.files.lend(message, portableFileName(name));
+  return open.files.createTemporaryCopy(message, portableFileName(name));
 }
 
 /** The file name that the sender gave. */

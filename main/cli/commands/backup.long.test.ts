@@ -179,8 +179,8 @@ test('a backup of a killed older peer includes its journal and does not migrate 
 
 test('an impossible backup fails with its cause and leaves nothing behind', async () => {
   const refusal = async (to: string): Promise<string> => {
-    const { code, words } = await backUp([to, '--data', data]);
-    return `${code} ${words}`;
+    const { code, output } = await backUp([to, '--data', data]);
+    return `${code} ${output}`;
   };
   expect(await backUp(['--data', data])).toMatchObject({ code: 2 });
   expect(await refusal(copy)).toMatch(/^1 .*has no data of Lockstep/);
@@ -205,8 +205,8 @@ test('a backup fails if the log is corrupt far from its end', async () => {
   const bytes = readFileSync(join(data, DATABASE_FILE));
   bytes[bytes.indexOf(long[2].hash)] ^= 1;
   writeFileSync(join(data, DATABASE_FILE), bytes);
-  const { code, words } = await backUp([copy, '--data', data]);
-  expect([code, words]).toEqual([1, expect.stringContaining('entry 3 does not match its hash')]);
+  const { code, output } = await backUp([copy, '--data', data]);
+  expect([code, output]).toEqual([1, expect.stringContaining('entry 3 does not match its hash')]);
 });
 
 test('a folder without its journal causes a warning, and its backup is stale too', async () => {
@@ -216,10 +216,10 @@ test('a folder without its journal causes a warning, and its backup is stale too
   cpSync(killed, data, { recursive: true });
   rmSync(join(data, JOURNAL_FILE));
   const warning = expect.stringContaining(`without its file ${JOURNAL_FILE}`);
-  expect(await backUp([copy, '--data', data])).toEqual({ code: 0, words: warning });
+  expect(await backUp([copy, '--data', data])).toEqual({ code: 0, output: warning });
   expect(contentOf(data).metadata?.stale).toBe('no-journal');
   expect(await exportAs([join(root, 'chat.txt'), '--data', data])).toEqual({
     code: 0,
-    words: warning,
+    output: warning,
   });
 });

@@ -38,17 +38,17 @@ const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|op
 export async function backUp(argv: readonly string[]): Promise<SubcommandResult> {
   const { others, positional } = splitPositional(argv);
   const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
-  if (positional === '') return { code: 2, words: usage };
+  if (positional === '') return { code: 2, output: usage };
   const options = parseCommandLine(others);
-  if (!options.ok) return { code: 2, words: options.error };
-  if (typeof options.value === 'string') return { code: 2, words: usage };
+  if (!options.ok) return { code: 2, output: options.error };
+  if (typeof options.value === 'string') return { code: 2, output: usage };
   const [data, target] = [resolve(options.value.data), resolve(positional)];
   try {
     const warnings = await writeBackup(data, target);
     const saved = `Saved in ${target}. It holds private keys: keep it to yourself.`;
-    return { code: 0, words: [saved, ...warnings].join('\n') };
+    return { code: 0, output: [saved, ...warnings].join('\n') };
   } catch (error) {
-    return { code: 1, words: `No backup was made. ${(error as Error).message}` };
+    return { code: 1, output: `No backup was made. ${(error as Error).message}` };
   }
 }
 

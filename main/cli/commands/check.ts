@@ -20,23 +20,23 @@ export function runCheckCommand(args: readonly string[]): Promise<SubcommandResu
 
 async function checkAddress(text: string): Promise<SubcommandResult> {
   const address = parseAddress(text);
-  if (!address.ok) return { code: 2, words: `check needs HOST:PORT: ${address.error}` };
+  if (!address.ok) return { code: 2, output: `check needs HOST:PORT: ${address.error}` };
   const place = formatAddress(address.value);
   const answer = await probePort(address.value);
-  const words =
+  const output =
     answer === 'answers'
       ? `A peer answers at ${place}.`
       : findingLines({ kind: 'not-linked', who: place, place, answer }).join('\n');
-  return { code: answer === 'answers' ? 0 : 1, words };
+  return { code: answer === 'answers' ? 0 : 1, output };
 }
 
 async function checkServers(args: readonly string[]): Promise<SubcommandResult> {
   const http = args.filter((url) => /^https?:/i.test(url));
   const other = args.filter((url) => !http.includes(url));
   const relayUrls = parseServerUrls('--mailbox', other);
-  if (!relayUrls.ok) return { code: 2, words: `check: ${relayUrls.error}` };
+  if (!relayUrls.ok) return { code: 2, output: `check: ${relayUrls.error}` };
   const servers = parseServerUrls('--file-server', http);
-  if (!servers.ok) return { code: 2, words: `check: ${servers.error}` };
+  if (!servers.ok) return { code: 2, output: `check: ${servers.error}` };
   const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
   const relays = await openRelayPool(relayUrls.value, createLogger({ level: 'silent' }));
   const probes = await Promise.all([
@@ -49,19 +49,19 @@ async function checkServers(args: readonly string[]): Promise<SubcommandResult> 
 
 async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResult> {
   const options = parseCommandLine(args);
-  if (!options.ok) return { code: 2, words: options.error };
+  if (!options.ok) return { code: 2, output: options.error };
   if (typeof options.value === 'string')
     return {
       code: 2,
-      words: 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR',
+      output: 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR',
     };
   const probes = await queryControlSocket(options.value.data, 'probe');
-  if (!probes.ok) return { code: 1, words: probes.error };
-  if (probes.value.length === 0) return { code: 1, words: 'This peer uses no mailbox.' };
+  if (!probes.ok) return { code: 1, output: probes.error };
+  if (probes.value.length === 0) return { code: 1, output: 'This peer uses no mailbox.' };
   return resultOf(probes.value);
 }
 
 function resultOf(probes: readonly RelayProbe[]): SubcommandResult {
   const code = probes.every(({ result }) => result === 'keeps') ? 0 : 1;
-  return { code, words: probes.map(probeLine).join('\n') };
+  return { code, output: probes.map(probeLine).join('\n') };
 }

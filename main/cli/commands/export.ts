@@ -42,14 +42,14 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
   const extension = extname(file).slice(1).toLowerCase();
   const form = Object.values(EXPORT_FORMATS).find((one) => one.extension === extension);
   if (form === undefined) {
-    return { code: 2, words: 'export needs a FILE that ends with .html, .txt or .json.' };
+    return { code: 2, output: 'export needs a FILE that ends with .html, .txt or .json.' };
   }
   const options = parseCommandLine(others);
   if (!options.ok || typeof options.value === 'string') {
-    return { code: 2, words: options.ok ? 'export FILE --data DIR' : options.error };
+    return { code: 2, output: options.ok ? 'export FILE --data DIR' : options.error };
   }
   const log = await openLog(options.value.data);
-  if (!log.ok) return { code: 1, words: log.error };
+  if (!log.ok) return { code: 1, output: log.error };
   // Use the system's language, as the app does.
   const { locale } = new Intl.DateTimeFormat().resolvedOptions();
   setAppLanguage('system', locale);
@@ -62,13 +62,13 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
     }
     const { stale } = log.value;
     const warning = stale === undefined ? '' : `\n${describeStale(options.value.data, stale)}`;
-    return { code: 0, words: `Saved as ${resolve(file)}${warning}` };
+    return { code: 0, output: `Saved as ${resolve(file)}${warning}` };
   } catch (error) {
     const why =
       error instanceof ExportInterrupted
         ? 'the peer ended before everything was read'
         : (error as Error).message;
-    return { code: 1, words: `${file} was not written: ${why}.` };
+    return { code: 1, output: `${file} was not written: ${why}.` };
   } finally {
     await log.value.close();
   }

@@ -5,7 +5,7 @@ import { OPTIONS } from '../options.ts';
 export interface SubcommandResult {
   /** The exit code: 0 for success, 1 for failure, 2 for invalid arguments. */
   readonly code: 0 | 1 | 2;
-  readonly words: string;
+  readonly output: string;
   /** A note for the user, printed to stderr so that stdout stays machine-readable. */
   readonly note?: string | null;
 }

@@ -9,7 +9,7 @@ const NAMED_MAX = 10;
 
 /** Returns the output and exit code: 0 if the export is valid, 1 if not, 2 if there is nothing to check. */
 export async function verifyFile(path: string | undefined): Promise<SubcommandResult> {
-  if (path === undefined) return { code: 2, words: 'verify needs the FILE that was exported.' };
+  if (path === undefined) return { code: 2, output: 'verify needs the FILE that was exported.' };
   const verifier = new ExportVerifier();
   const splitter = new ExportEntrySplitter((line) => verifier.take(line));
   // TextDecoder strips a byte order mark.
@@ -22,14 +22,14 @@ export async function verifyFile(path: string | undefined): Promise<SubcommandRe
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') {
-      return { code: 1, words: `${path} is not saved as UTF-8, or it is damaged.` };
+      return { code: 1, output: `${path} is not saved as UTF-8, or it is damaged.` };
     }
-    return { code: 2, words: `${path} cannot be read: ${message}` };
+    return { code: 2, output: `${path} cannot be read: ${message}` };
   }
   splitter.end();
   const verdict = verifier.end();
-  if (!verdict.ok) return { code: 1, words: verdict.error };
-  return { code: verdict.value.unsigned.length === 0 ? 0 : 1, words: describe(verdict.value) };
+  if (!verdict.ok) return { code: 1, output: verdict.error };
+  return { code: verdict.value.unsigned.length === 0 ? 0 : 1, output: describe(verdict.value) };
 }
 
 function describe({ hash, messages, seq, unsigned }: VerifiedConversation): string {

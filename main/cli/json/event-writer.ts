@@ -169,7 +169,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
     case 'progress':
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
     case 'fork-offered':
-      return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.isHere });
+      return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.followsAutomatically });
     case 'error': {
       const { code, message } = event.error;
       return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(event.correlationId)}}`;

@@ -59,7 +59,9 @@ export class TerminalInterface implements HeadlessInterface {
         const by = this.#names.find(event.by);
         const news =
           by === undefined ? 'the group has gone on' : `${by} has gone on with the group`;
-        const offer = event.isHere ? 'you come along' : '/come-along joins them; /quit stays out';
+        const offer = event.followsAutomatically
+          ? 'you come along'
+          : '/come-along joins them; /quit stays out';
         this.#print(`-- ${news}: ${offer}`);
         return;
       }

@@ -458,7 +458,7 @@ test('a file is dropped if its caption is too long', async () => {
   const opened = await openPeer({ ...optionsOn({}), data }, () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
   const { files, messages: speech } = opened.value;
-  const intake = await files.take();
+  const intake = await files.startImport();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
   const media = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;

@@ -97,7 +97,7 @@ export class Startup {
       await store.saveMetadata({ ...metadata.current, host: DEFAULT_HOST, port: NO_PORT });
     }
     const isFounder = this.#isFounder();
-    if (isFounder) await group.create(this.#deps.options.isChat === true);
+    if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await dispatcher.replay(durable);
     if (lifecycle.isOver) return ok(null);

@@ -41,7 +41,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true, maxRetries: 3 });
 });
 
-function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSharing {
+function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileSharing {
   const sendFrame = (to: number, _: number, content: Uint8Array): void => {
     const copy = Uint8Array.from(content);
     const frame = decodeFileFrame(copy) as FileFrame;
@@ -63,7 +63,7 @@ function filesOf(id: number, room?: DiskQuota, life = { isOver: false }): FileSh
     isLearner: (key: string) => key === keyOf(LEARNER),
     isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     ...{ self: keyOf(id), isSigned: () => ++signaturesChecked > 0 },
-    ...{ options: { data, room, log: { warn: () => undefined } }, emit: () => undefined },
+    ...{ options: { data, quota, log: { warn: () => undefined } }, emit: () => undefined },
   } as never);
 }
 
@@ -77,8 +77,8 @@ function link(id: number, files: FileSharing): void {
 }
 
 /** Starts a peer with these stored messages, and connects it to all running peers. */
-async function start(id: number, stored = log, room?: DiskQuota): Promise<FileSharing> {
-  const files = filesOf(id, room);
+async function start(id: number, stored = log, quota?: DiskQuota): Promise<FileSharing> {
+  const files = filesOf(id, quota);
   await files.load([stored]);
   link(id, files);
   return files;
@@ -104,7 +104,7 @@ function record(author: number, digest: string, size: number): Message {
 
 async function send(author: number, size: number) {
   const bytes = Buffer.alloc(size, `${log.length} `);
-  const intake = await online.get(author)?.take();
+  const intake = await online.get(author)?.startImport();
   await intake?.add(bytes);
   const digest = (await intake?.end()) ?? '';
   const pathAt = (peer: number): string => join(root, String(peer), 'files.noindex', digest);
@@ -218,7 +218,7 @@ describe('a damaged file', () => {
     const { ben, id, pathAt } = await shared();
     await stop(1);
     flipBit(pathAt(2), 9);
-    await expect(ben.lend(id, 'a.txt')).rejects.toThrow(t.errors.fileDamaged);
+    await expect(ben.createTemporaryCopy(id, 'a.txt')).rejects.toThrow(t.errors.fileDamaged);
     await stop(2);
     const again = await start(2);
     await vi.waitFor(() => expect(again.stateOf(id)?.here).toBe(4 * FILE_CHUNK_BYTES));
@@ -245,7 +245,9 @@ describe('a damaged file', () => {
     const ada = await start(1);
     expect((await saved(ada, id)).equals(bytes)).toBe(true);
     appendFileSync(pathAt(1), 'more');
-    expect(readFileSync((await ada.lend(id, 'a.txt')) ?? '').equals(bytes)).toBe(true);
+    expect(readFileSync((await ada.createTemporaryCopy(id, 'a.txt')) ?? '').equals(bytes)).toBe(
+      true,
+    );
   });
 });
 

@@ -21,27 +21,27 @@ function group(digests: string): QuotaTenant & { digests: string } {
 
 test('evicts the least recently used files across all groups, if other peers keep them', async () => {
   const [friends, team] = [group('aBC'), group('DEf')];
-  const room = new DiskQuota(() => 60);
-  room.add(friends);
-  room.add(team);
+  const quota = new DiskQuota(() => 60);
+  quota.add(friends);
+  quota.add(team);
   let isIn = false;
-  await room.admit({ size: 20, usedAt: 9 }, () => {
+  await quota.admit({ size: 20, usedAt: 9 }, () => {
     isIn = true;
   });
-  expect([isIn, room.isFull, friends.digests, team.digests]).toEqual([true, false, 'aC', 'Ef']);
+  expect([isIn, quota.isFull, friends.digests, team.digests]).toEqual([true, false, 'aC', 'Ef']);
 });
 
 test('refuses new files while nothing can be evicted', async () => {
   let limit = 30;
   const friends = group('abC');
-  const room = new DiskQuota(() => limit);
-  room.add(friends);
+  const quota = new DiskQuota(() => limit);
+  quota.add(friends);
   const taken: string[] = [];
   // C was used later.
-  await room.admit({ size: 10, usedAt: 1 }, () => taken.push('old'));
-  expect([room.isFull, taken, friends.digests]).toEqual([true, [], 'abC']);
+  await quota.admit({ size: 10, usedAt: 1 }, () => taken.push('old'));
+  expect([quota.isFull, taken, friends.digests]).toEqual([true, [], 'abC']);
   limit = 40;
-  expect(room.isFull).toBe(false);
-  await room.admit({ size: 10, usedAt: 9 }, () => taken.push('new'));
+  expect(quota.isFull).toBe(false);
+  await quota.admit({ size: 10, usedAt: 9 }, () => taken.push('new'));
   expect(taken).toEqual(['new']);
 });

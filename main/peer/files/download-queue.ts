@@ -53,7 +53,7 @@ export class DownloadQueue {
     const late: (readonly [string, number])[] = [];
     for (const [digest, file] of known) {
       const preference = preferences.of(digest);
-      if (this.#isHere(digest) || preference === 'refused') continue;
+      if (this.#isDownloaded(digest) || preference === 'refused') continue;
       if (preference === 'asked') file.isAskedFor = true;
       if (preference !== undefined) this.fetch(digest);
       else if (file.isAutoDownload) late.push([digest, file.usedAt]);
@@ -92,7 +92,7 @@ export class DownloadQueue {
     return blobs.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
   }
 
-  #isHere(digest: string): boolean {
+  #isDownloaded(digest: string): boolean {
     return this.#options.blobs.holding(digest)?.isWhole === true;
   }
 
@@ -126,7 +126,7 @@ export class DownloadQueue {
   fetch(digest: string): void {
     const { changed, exchange, known, preferences } = this.#options;
     const file = known.get(digest);
-    if (this.#isClosed || file === undefined || this.#isHere(digest)) return;
+    if (this.#isClosed || file === undefined || this.#isDownloaded(digest)) return;
     const sizes = file.sizesToFetch;
     // An empty file has no chunks to download.
     if (sizes.includes(0))
@@ -179,7 +179,7 @@ export class DownloadQueue {
     const { changed, exchange, known, blobs, preferences } = this.#options;
     const file = known.get(digest);
     const wasAwaited = exchange.isWanted(digest) || preferences.of(digest) !== undefined;
-    if (file !== undefined && wasAwaited && this.#isHere(digest)) {
+    if (file !== undefined && wasAwaited && this.#isDownloaded(digest)) {
       exchange.stop(digest);
       if (file.isDamaged) file.repairs += 1;
       file.isDamaged = false;
@@ -195,7 +195,7 @@ export class DownloadQueue {
   #findMissing(): void {
     const { exchange } = this.#options;
     // This user may have sent the same file meanwhile.
-    for (const digest of exchange.wanted) if (this.#isHere(digest)) this.progress(digest);
+    for (const digest of exchange.wanted) if (this.#isDownloaded(digest)) this.progress(digest);
     this.#fetchBacklog();
     const turn = exchange.nextFindRound();
     for (const digest of turn) void this.#findIfRoom(digest);

@@ -48,7 +48,7 @@ function sends(n: number, author: number, file: Attachment): Message {
 interface Group {
   readonly isSigned?: boolean;
   readonly areNewcomers?: boolean;
-  readonly room?: DiskQuota;
+  readonly quota?: DiskQuota;
   readonly emit?: (event: PeerEvent) => void;
 }
 
@@ -59,7 +59,7 @@ let found: string[] = [];
 function filesIn({
   areNewcomers = false,
   isSigned = true,
-  room,
+  quota,
   emit = () => {},
 }: Group): FileSharing {
   const links = {
@@ -75,7 +75,7 @@ function filesIn({
   const files = new FileSharing({
     ...{ isTrusted: () => !areNewcomers, connections: () => links, isOver: () => false },
     ...{ self: keyOf(self), isSigned: () => isSigned },
-    ...{ options: { data, room }, emit },
+    ...{ options: { data, quota }, emit },
   } as unknown as ConstructorParameters<typeof FileSharing>[0]);
   return files;
 }
@@ -90,7 +90,7 @@ function digestOf(n: number): string {
 
 /** Stores a photo, and returns an attachment that any member's record can use. */
 async function photoIn(files: FileSharing): Promise<Attachment> {
-  const intake = await files.take();
+  const intake = await files.startImport();
   await intake?.add(Buffer.from('photo'));
   return { ...film, size: 5, digest: (await intake?.end()) ?? '' };
 }
@@ -123,8 +123,8 @@ test.each([
 });
 
 test('files that no peer has reserve no quota', async () => {
-  const room = new DiskQuota(() => 40_000_000);
-  const files = filesIn({ room });
+  const quota = new DiskQuota(() => 40_000_000);
+  const files = filesIn({ quota });
   await files.load([]);
   for (const id of [1, 2]) files.linkUp(linked(id));
   const photo = await photoIn(files);
@@ -132,7 +132,7 @@ test('files that no peer has reserve no quota', async () => {
   files.apply(sends(2, 2, photo));
   for (let n = 3; n < 100; n++)
     files.apply(sends(n, 1, { ...film, digest: keyOf(n), size: 9_900_000 }));
-  await room.evictToLimit();
+  await quota.evictToLimit();
   expect(files.bytes).toBe(diskUsageOf(photo.size));
   expect(files.stateOf(idOf(1))).toMatchObject({ here: 5, isHeldBack: false });
   await files.close();
@@ -140,7 +140,7 @@ test('files that no peer has reserve no quota', async () => {
 
 test('a file that the quota refuses is reported as held back', async () => {
   const events: PeerEvent[] = [];
-  const files = filesIn({ room: new DiskQuota(() => 5_000_000), emit: (one) => events.push(one) });
+  const files = filesIn({ quota: new DiskQuota(() => 5_000_000), emit: (one) => events.push(one) });
   await files.load([]);
   files.apply(sends(1, 1, { ...film, size: 9_000_000 }));
   await expect.poll(() => events).toMatchObject([{ digest: film.digest, isHeldBack: true }]);
@@ -148,7 +148,7 @@ test('a file that the quota refuses is reported as held back', async () => {
 });
 
 test('a file that does not fit does not block an older one', async () => {
-  const files = filesIn({ room: new DiskQuota(() => 5_000_000) });
+  const files = filesIn({ quota: new DiskQuota(() => 5_000_000) });
   const old = Date.now() - 3_600_000;
   const small = { ...sends(1, 1, { ...film, digest: digestOf(1), size: 9 }), sentAt: old };
   await files.load([[small, sends(2, 2, { ...film, digest: digestOf(2), size: 9_000_000 })]]);
@@ -189,20 +189,20 @@ test.each([
 });
 
 test('an audio file is unplayed until this user plays it, also after a restart', async () => {
-  const isHeard = (files: FileSharing, n: number): boolean | undefined =>
-    files.stateOf(idOf(n))?.isHeard;
+  const isPlayedOrOwn = (files: FileSharing, n: number): boolean | undefined =>
+    files.stateOf(idOf(n))?.isPlayedOrOwn;
   const said = [sends(1, 1, film), sends(2, self, { ...film, digest: digestOf(2) })];
   const files = filesIn({});
   await files.load([]);
   for (const message of said) files.apply(message);
-  expect([isHeard(files, 1), isHeard(files, 2)]).toEqual([false, true]);
+  expect([isPlayedOrOwn(files, 1), isPlayedOrOwn(files, 2)]).toEqual([false, true]);
   files.markPlayed(idOf(1));
-  expect(isHeard(files, 1)).toBe(true);
+  expect(isPlayedOrOwn(files, 1)).toBe(true);
   await files.close();
 
   const later = filesIn({});
   await later.load([said]);
-  expect(isHeard(later, 1)).toBe(true);
+  expect(isPlayedOrOwn(later, 1)).toBe(true);
   later.apply(says(3, 1, DELETION, encodeDeletion(idOf(1))));
   await later.close();
   expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);

@@ -73,7 +73,7 @@ export interface FileSharingDeps {
 /** The part of `PeerOptions` that is about files. */
 export interface FileSharingOptions {
   readonly data: string;
-  readonly room?: DiskQuota;
+  readonly quota?: DiskQuota;
   readonly keepFiles?: number | null;
   readonly log: Logger;
   readonly onHolders?: (file: FileState) => void;
@@ -113,9 +113,9 @@ export class FileSharing implements QuotaTenant {
 
   constructor(deps: FileSharingDeps) {
     this.#deps = deps;
-    const { keepFiles = null, room } = deps.options;
+    const { keepFiles = null, quota } = deps.options;
     this.#index = new FileIndex(deps.isSigned, keepFiles !== null);
-    this.#quota = room ?? new DiskQuota(() => keepFiles ?? DEFAULT_QUOTA_BYTES);
+    this.#quota = quota ?? new DiskQuota(() => keepFiles ?? DEFAULT_QUOTA_BYTES);
     this.loaded = new Promise((resolve) => {
       this.#endLoad = resolve;
     });
@@ -255,7 +255,7 @@ export class FileSharing implements QuotaTenant {
       if (record === null) return;
       const { digest, known } = record;
       downloads.count(digest);
-      if (this.#isHere(digest)) {
+      if (this.#isDownloaded(digest)) {
         // Other peers may have the file through a message that has not arrived here yet.
         if (holders.undelivered.has(digest)) exchange.find(digest);
         void this.#quota.evictToLimit();
@@ -279,14 +279,14 @@ export class FileSharing implements QuotaTenant {
         this.#applyDeletion(id, by);
       for (const { digest } of this.#pictures) {
         downloads.count(digest);
-        if (!this.#isHere(digest) && !exchange.isWanted(digest))
+        if (!this.#isDownloaded(digest) && !exchange.isWanted(digest))
           downloads.fetchIfAdmitted(digest, wallNow());
       }
     });
   }
 
   hasPicture(record: MessageId): boolean {
-    return this.#isHere(this.#index.digestOf(record) ?? '');
+    return this.#isDownloaded(this.#index.digestOf(record) ?? '');
   }
 
   /** Handles an authorised deletion of a message by one of these devices. */
@@ -328,7 +328,7 @@ export class FileSharing implements QuotaTenant {
     if (this.#components === null) return;
     const { downloads, exchange, blobs, preferences } = this.#components;
     const known = this.#index.files.get(digest);
-    const wasHere = this.#isHere(digest);
+    const wasHere = this.#isDownloaded(digest);
     if (known !== undefined) known.isAskedFor = false;
     downloads.stop(digest);
     preferences.note(digest, null);
@@ -358,7 +358,7 @@ export class FileSharing implements QuotaTenant {
    */
   async isKept(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
-    if (known === undefined || !this.#isHere(digest)) return known?.isAutoDownload === true;
+    if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
     const keepers = precedingPeers(digest, known, this.#trusted, this.#deps.self);
     return (
       (await this.#components?.exchange.hasReplicas(keepers, MIN_OTHER_REPLICAS, digest)) === true
@@ -391,7 +391,7 @@ export class FileSharing implements QuotaTenant {
     return true;
   }
 
-  #isHere(digest: string): boolean {
+  #isDownloaded(digest: string): boolean {
     return this.#components?.blobs.holding(digest)?.isWhole === true;
   }
 
@@ -404,7 +404,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Starts importing a local file; null if the group is closed. */
-  async take(): Promise<FileImport | null> {
+  async startImport(): Promise<FileImport | null> {
     await this.loaded;
     if (this.#components === null) return null;
     const { holders, markers, blobs } = this.#components;
@@ -438,7 +438,7 @@ export class FileSharing implements QuotaTenant {
       isWanted: components?.exchange.isWanted(digest) === true,
       sources: mail?.kind === 'downloading' ? 1 : (components?.exchange.sourcesOf(digest) ?? 0),
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
-      isHeard: this.#isOwn(digest) || this.#isPlayed(digest),
+      isPlayedOrOwn: this.#isOwn(digest) || this.#isPlayed(digest),
       holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
       isUndelivered: components?.holders.undelivered.has(digest) === true && !isOnServer(mail),
       repairs: known?.repairs ?? 0,
@@ -452,7 +452,7 @@ export class FileSharing implements QuotaTenant {
     const since = wallNow() - RECENT_FILE_MS;
     return [...(this.#components?.holders.undelivered ?? [])].filter(
       (digest) =>
-        this.#isHere(digest) &&
+        this.#isDownloaded(digest) &&
         (this.#index.files.get(digest)?.sentAt ?? 0) > since &&
         this.#stateOf(digest).isUndelivered,
     ).length;
@@ -472,7 +472,7 @@ export class FileSharing implements QuotaTenant {
       this.#use(digest);
       this.#fetchAsked(digest);
       void this.#quota.evictToLimit();
-    } else if (!this.#isHere(digest)) {
+    } else if (!this.#isDownloaded(digest)) {
       this.#components?.preferences.note(digest, 'refused');
       this.#components?.downloads.stop(digest);
     }
@@ -480,7 +480,7 @@ export class FileSharing implements QuotaTenant {
 
   #fetchAsked(digest: string): void {
     const known = this.#index.files.get(digest);
-    if (known === undefined || this.#isHere(digest)) return;
+    if (known === undefined || this.#isDownloaded(digest)) return;
     known.isAskedFor = true;
     this.#components?.downloads.fetch(digest);
   }
@@ -488,7 +488,7 @@ export class FileSharing implements QuotaTenant {
   /** Marks a message's audio file as played. */
   markPlayed(message: MessageId): void {
     const digest = this.#index.digestOf(message);
-    if (digest === undefined || this.#stateOf(digest).isHeard) return;
+    if (digest === undefined || this.#stateOf(digest).isPlayedOrOwn) return;
     this.#components?.markers.change([], digest + PLAYED);
     this.#changed(digest);
   }
@@ -500,7 +500,7 @@ export class FileSharing implements QuotaTenant {
     if (known === undefined || now - known.lookedAt < RECENT_USE_MS) return;
     known.lookedAt = now;
     known.usedAt = now;
-    if (this.#isHere(digest)) void this.#components?.blobs.touch(digest, now);
+    if (this.#isDownloaded(digest)) void this.#components?.blobs.touch(digest, now);
   }
 
   /** Reads a verified range of a message's file; short where chunks are missing. Throws if the file is damaged. */
@@ -517,9 +517,9 @@ export class FileSharing implements QuotaTenant {
    * Creates a temporary copy of a message's file, see {@link BlobStore.lend}. Null if it is incomplete; throws if it is
    * damaged.
    */
-  async lend(message: MessageId, name: string): Promise<string | null> {
+  async createTemporaryCopy(message: MessageId, name: string): Promise<string | null> {
     const digest = this.#index.digestOf(message) ?? '';
-    if (this.#components === null || !this.#isHere(digest)) return null;
+    if (this.#components === null || !this.#isDownloaded(digest)) return null;
     this.#use(digest);
     const path = await this.#components.blobs.lend(digest, name);
     if (path === null) this.#throwIfDamaged(digest);

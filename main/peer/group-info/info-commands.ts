@@ -50,7 +50,7 @@ import { nameError } from '../node/peer-options.ts';
 import type { StatusReporter } from '../node/runtime/status-reporter.ts';
 
 export interface InfoCommandsDeps {
-  readonly files: Pick<FileSharing, 'dropUnsent' | 'take'>;
+  readonly files: Pick<FileSharing, 'dropUnsent' | 'startImport'>;
   readonly group: GroupState;
   readonly history: History;
   readonly info: GroupInfo;
@@ -175,7 +175,7 @@ export class InfoCommands implements GroupInfoHandlers {
     const bytes = stripPicture(original);
     if (bytes === null || pictureTypeOf(bytes) === null) return badCommand(BAD_PICTURE);
     try {
-      const intake = await this.#deps.files.take();
+      const intake = await this.#deps.files.startImport();
       if (intake === null) return err(NOT_READY);
       await intake.add(bytes).catch(async (error: unknown) => {
         await intake.drop();

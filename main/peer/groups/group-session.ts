@@ -506,8 +506,8 @@ export class GroupSession implements GroupHandlers {
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
-  #clocksOf(node: Peer): Clocks {
-    const { ahead, now } = node.clocks;
+  #clocksOf(peer: Peer): Clocks {
+    const { ahead, now } = peer.clocks;
     const known = Object.entries({ ...this.#stored()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));
     this.#options.store.updateGroupLater(this.ref, { clocks });
@@ -537,9 +537,9 @@ export class GroupSession implements GroupHandlers {
       personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),
       isBehind: () => this.#isBehind,
       read: async (from) => {
-        const node = await peer.whenRunning();
-        const packed = await node.history.packedEntries(from);
-        return { packed, decided: node.decisionsFrom(from), clocks: this.#clocksOf(node) };
+        const instance = await peer.whenRunning();
+        const packed = await instance.history.packedEntries(from);
+        return { packed, decided: instance.decisionsFrom(from), clocks: this.#clocksOf(instance) };
       },
       clocks: () => this.#clocksOf(peer.latestInstance),
       onRowsChanged: (change) => {

@@ -21,7 +21,7 @@ import {
   NOT_DIRECT,
   fakeMembership,
   fakeListsAndTopics,
-} from './testing/fake-node.ts';
+} from './testing/fake-peer.ts';
 
 const options: PeerOptions = {
   data: '/nowhere',

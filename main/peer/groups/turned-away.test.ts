@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { openSettingsStore } from './settings-store.ts';
-import { FakeNode, ready } from './testing/fake-node.ts';
+import { FakePeer, ready } from './testing/fake-peer.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 
 test('people who were turned away are stored at once, and shown until they are dismissed', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-turned-away-'));
   const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
-  const [store, node] = [open(), new FakeNode()];
+  const [store, node] = [open(), new FakePeer()];
   node.early = [ready];
   const { manager, windowSession } = createGroupFixture(node.open, store);
   try {

@@ -86,10 +86,10 @@ export class UserState implements GroupListener {
    * and a direct chat's partner.
    */
   async leave(group: GroupSession): Promise<void> {
-    const isChat = group.status?.direct !== undefined;
+    const isDirect = group.status?.direct !== undefined;
     const notes = [
       this.devices.announceLeaving(group.ref),
-      ...(isChat
+      ...(isDirect
         ? [this.#direct.tryLoad(this.#log).then((direct) => direct?.announceLeaving(group))]
         : []),
     ];

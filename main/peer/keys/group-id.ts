@@ -56,9 +56,9 @@ export interface Group {
   readonly roots: GroupRoots;
 }
 
-export function createGroup(founder: PeerKey, isChat = false): Group {
+export function createGroup(founder: PeerKey, isDirect = false): Group {
   const salt = secureRandomBytes(SALT_BYTES);
-  if (isChat) salt.set(CHAT_MARK);
+  if (isDirect) salt.set(CHAT_MARK);
   return groupOf({ founder, salt, fork: null });
 }
 

@@ -294,7 +294,7 @@ describe('a client that knows the group id', () => {
 test('long evidence in a refusal is sent only to peers that support it', async () => {
   const evidence = secureRandomBytes(10_000);
   const judge = () => Promise.resolve({ code: 'INVITE_USED', message: 'why', evidence } as const);
-  const a = await listening({ id: 1, secret: secureRandomBytes(32), judge });
+  const a = await listening({ id: 1, firstEntryHash: secureRandomBytes(32), judge });
   const joiner = await listening({ id: 2, group: null, keys: () => Promise.resolve([group.id]) });
   joiner.links.addSeed(a.address);
   await joiner.until(() => joiner.count('refused') > 0, 'refused');
@@ -310,7 +310,7 @@ describe('an authenticated peer', () => {
   test('cannot send WELCOME before it is authorised', async () => {
     // The lower id sends WELCOME first; a higher one that does not wait is out of turn.
     const judge = (): Promise<null> => new Promise(() => undefined);
-    const a = await listening({ id: 1, secret: secureRandomBytes(32), judge });
+    const a = await listening({ id: 1, firstEntryHash: secureRandomBytes(32), judge });
     const hostile = await raw(a, { id: 2 });
     await hostile.introduce();
     hostile.write(WELCOME_FRAME);

@@ -127,7 +127,7 @@ class ConnectionManager implements Connections {
       identity: options.self.identity,
       hello: () => this.#hello(),
       keys: (side) => this.#keys(side),
-      secret: () => options.secret(),
+      firstEntryHash: () => options.firstEntryHash(),
       credentials: (knock) => options.credentials(knock),
       greeted: (connection, hello) => this.#checkHello(connection, hello),
       proven: (connection) => void this.#authorise(connection),
@@ -441,7 +441,7 @@ class ConnectionManager implements Connections {
         return;
       }
       const decidesLast = this.#options.self.id > peer.id;
-      if (decidesLast && !connection.welcomed) return;
+      if (decidesLast && !connection.hasReceivedWelcome) return;
       const older = this.#established.get(peer.id);
       if (older === undefined || (!decidesLast && sameProcess(older.peer, peer))) {
         connection.welcome();
@@ -517,7 +517,7 @@ class ConnectionManager implements Connections {
       if (this.#authorised.has(connection)) void this.#welcomeOrRefuse(connection);
       return;
     }
-    if (!connection.agreed) {
+    if (!connection.hasSentWelcome) {
       connection.refuse(badFrame('WELCOME out of turn'));
       return;
     }

@@ -42,7 +42,7 @@ export interface TestPeerOptions {
   /** Treats all other peers as if they had never been voters. */
   readonly isStranger?: boolean;
   readonly mayReach?: boolean;
-  readonly secret?: Uint8Array;
+  readonly firstEntryHash?: Uint8Array;
   readonly features?: ConnectionsOptions['features'];
   readonly frames?: ConnectionsOptions['frames'];
   readonly dialOverrides?: ReadonlyMap<PeerId, string>;
@@ -73,7 +73,7 @@ export class TestPeer {
       nonce: this.nonce,
       group: options.group ?? null,
       keys: options.keys ?? (() => Promise.resolve(options.group ? [options.group.id] : [])),
-      secret: () => options.secret ?? null,
+      firstEntryHash: () => options.firstEntryHash ?? null,
       credentials: () => {
         const roots = options.group?.roots;
         if (roots === undefined) return { kind: 'caller', signature: new Uint8Array(64) };

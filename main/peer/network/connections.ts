@@ -159,7 +159,7 @@ export interface ConnectionsOptions {
    */
   readonly keys: () => Promise<readonly Uint8Array[]>;
   /** The hash of the group's first entry, which proves knowledge of its history; null while this peer has none. */
-  readonly secret: () => Uint8Array | null;
+  readonly firstEntryHash: () => Uint8Array | null;
   /** The refusal for a peer in another fork of this group; null if the other side has to refuse. */
   readonly forkRefusalFor: (group: Uint8Array) => Refusal | null;
   /** This peer's credentials for a connection whose KNOCK proved this key. */

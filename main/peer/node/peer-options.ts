@@ -78,7 +78,7 @@ export interface PeerOptions {
   /** The name of a new group; ignored unless this peer founds one. */
   readonly groupName?: string | null;
   /** A group that this peer founds is a direct chat: see `isChatRoots`. */
-  readonly isChat?: boolean;
+  readonly isDirect?: boolean;
   /** Forks the group before this peer starts: see fork.ts. */
   readonly fork?: ForkRequest;
   readonly heartbeatMs?: number;
@@ -93,7 +93,7 @@ export interface PeerOptions {
   /** The user's local invites; the default store unless a test passes one. */
   readonly inviteStore?: InviteStore;
   /** A disk quota shared with other groups; without it the group has its own. */
-  readonly room?: DiskQuota;
+  readonly quota?: DiskQuota;
   /** Download every file, whatever its size and age, up to this many bytes in total; null: only small, recent ones. */
   readonly keepFiles?: number | null;
   /** The features to announce; those of this build unless a test overrides them. */

@@ -36,7 +36,7 @@ test('two browsers share texts and a file through the host, and return with it',
   await until(() => expect(bob.status()).toMatchObject({ leader: 2, voters: [1, 2] }));
 
   const size = 700_000;
-  const intake = await ann.files.take();
+  const intake = await ann.files.startImport();
   await intake?.add(new Uint8Array(size).fill(7));
   const digest = (await intake?.end()) ?? '';
   const file = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;

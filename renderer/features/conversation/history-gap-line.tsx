@@ -23,10 +23,10 @@ function loadedShare({ status }: ChatState): number | null {
 /** Until when another member may have Lockstep open, milliseconds since 1970. */
 function othersOpenUntil(state: ChatState): number {
   if (state.status === null) return 0;
-  const { away, here } = peopleOf(state.status);
-  if (here.length > 1) return Infinity;
+  const { offline, online } = peopleOf(state.status);
+  if (online.length > 1) return Infinity;
   if (!usesMailbox(state.status)) return 0;
-  return Math.max(0, ...away.map(({ key }) => lastSeenAt(state, key))) + STILL_OPEN_MS;
+  return Math.max(0, ...offline.map(({ key }) => lastSeenAt(state, key))) + STILL_OPEN_MS;
 }
 
 /** Says that earlier messages are loading, or why they are missing. Empty if they are not loading although another member may be online. */

@@ -136,7 +136,7 @@ test('forwarding needs all files downloaded, and a retry sends nothing twice', a
     isWanted: false,
     sources: 0,
     isHeldBack: false,
-    isHeard: false,
+    isPlayedOrOwn: false,
     holders: [],
     isUndelivered: false,
     repairs: 0,

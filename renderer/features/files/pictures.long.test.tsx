@@ -61,7 +61,7 @@ function onPhone(captions: readonly string[], thumbnail = OPAQUE, part: Partial<
     isWanted: false,
     sources: 0,
     isHeldBack: false,
-    isHeard: false,
+    isPlayedOrOwn: false,
     holders: [],
     isUndelivered: false,
     repairs: 0,

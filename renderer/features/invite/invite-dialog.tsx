@@ -11,7 +11,7 @@ import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn, trustLineFor } from '../../text/invite-link.ts';
-import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
+import { isReachableFromInternet, addressScopeOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
@@ -34,7 +34,7 @@ export function InviteDialog(props: {
   const { self } = props.phase;
   const { choose, reach, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
   // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
-  const isLoopbackOnly = reachOf([self.host]) === 'computer';
+  const isLoopbackOnly = addressScopeOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
@@ -175,8 +175,8 @@ function ShareableInvite(props: {
   const { invite, reach, onChange, onCopy, self } = props;
   const { link } = invite;
   const isByMail = isMailLink(link);
-  const isOffline = reachOf([self.host]) !== 'computer';
-  const isLocal = !isByMail && reachOf(seedsIn(link)) === 'computer';
+  const isOffline = addressScopeOf([self.host]) !== 'computer';
+  const isLocal = !isByMail && addressScopeOf(seedsIn(link)) === 'computer';
   return (
     <>
       {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}

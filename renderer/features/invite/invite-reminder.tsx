@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isMailLink, seedsIn } from '../../text/invite-link.ts';
-import { isReachableFromInternet, reachOf } from '../../text/reach.ts';
+import { isReachableFromInternet, addressScopeOf } from '../../text/reach.ts';
 import { describeTerms } from './invite-terms.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useOpenInvites } from './use-invites.ts';
@@ -35,6 +35,6 @@ function worksRemotely(link: string, { anywhere, id }: PeerStatus): boolean {
   if (isMailLink(link)) return true;
   const seeds = seedsIn(link);
   return anywhere === 'off'
-    ? reachOf(seeds) !== 'computer'
+    ? addressScopeOf(seeds) !== 'computer'
     : isReachableFromInternet(seeds, id, anywhere);
 }

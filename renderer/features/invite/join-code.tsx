@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
-import { reachOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/reach.ts';
 import './join-code.css';
 
 const SECOND_MS = 1_000;
@@ -70,7 +70,7 @@ function CodeDisplay({
         </div>
       </dl>
       <p className="field-hint">
-        {t.code.terms(reachOf([address]), formatMediaDuration(Math.ceil(left / SECOND_MS)))}
+        {t.code.terms(addressScopeOf([address]), formatMediaDuration(Math.ceil(left / SECOND_MS)))}
       </p>
     </>
   );

@@ -3,7 +3,7 @@ import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import { reachOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/reach.ts';
 import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
@@ -13,7 +13,9 @@ import './phone-invite.css';
 /** For phones in this network. */
 export function PageCode({ link }: { readonly link: string }) {
   const listens = useChat((state) => state.app.capabilities.listens);
-  return listens && reachOf(seedsIn(link)) !== 'computer' ? <ServedCode link={link} /> : null;
+  return listens && addressScopeOf(seedsIn(link)) !== 'computer' ? (
+    <ServedCode link={link} />
+  ) : null;
 }
 
 /** Mounting this component starts the page server. */

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { InviteReach, PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { reachOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/reach.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 
@@ -51,6 +51,6 @@ export function useInviteLocation(self: PeerProfile) {
 /** The stored answer, provided that the group is still reachable from that location. */
 function storedReach({ app, status }: ChatState, { host }: PeerProfile): InviteReach | null {
   const group = selectedGroup(app);
-  if (group?.reach === 'here' && reachOf([host]) !== 'computer') return 'here';
+  if (group?.reach === 'here' && addressScopeOf([host]) !== 'computer') return 'here';
   return (status?.anywhere ?? 'off') === 'off' ? null : 'elsewhere';
 }

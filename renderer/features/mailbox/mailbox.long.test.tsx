@@ -94,7 +94,7 @@ test('a message in the mailbox whose file is only here has one status', async ()
   });
   const state = {
     ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
-    ...{ isWanted: false, isHeldBack: false, isHeard: true, isUndelivered: true },
+    ...{ isWanted: false, isHeldBack: false, isPlayedOrOwn: true, isUndelivered: true },
   };
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
   await screen.findByText(t.delivery.sending);

@@ -30,8 +30,8 @@ export function explainMailbox({ app, status }: ChatState): string {
 }
 
 export function adminNames(status: PeerStatus): readonly string[] {
-  const { away, here } = peopleOf(status);
-  return [...here, ...away].filter((person) => person.isAdmin).map(({ name }) => name);
+  const { offline, online } = peopleOf(status);
+  return [...online, ...offline].filter((person) => person.isAdmin).map(({ name }) => name);
 }
 
 /** Runs one command at a time, which may take seconds if it probes relays. `problem` is empty unless the last failed. */

@@ -22,7 +22,7 @@ test('a voice message that a browser cannot fetch says why only after play is pr
   };
   const state = {
     ...{ ...file, here: 0, isWanted: true, sources: 0, isHeldBack: false },
-    ...{ isHeard: false, holders: [], isUndelivered: false, repairs: 0 },
+    ...{ isPlayedOrOwn: false, holders: [], isUndelivered: false, repairs: 0 },
   };
   const row = textRow(1, { author: keyOf(2), text: '', file });
   const fake = createFakeBridge({

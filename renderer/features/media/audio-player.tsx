@@ -87,7 +87,7 @@ function useIsUnplayed(
   address: string | null,
 ): boolean {
   const { markPlayed } = useActions();
-  const isNew = isVoice(file) && state?.isHeard === false;
+  const isNew = isVoice(file) && state?.isPlayedOrOwn === false;
   const isPlaying = usePlayer((now) => now.isOn && now.address === address);
   useEffect(() => {
     if (isNew && isPlaying) void markPlayed({ message });

@@ -157,6 +157,6 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
 
 function SayHello() {
   const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
-  const isChat = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
-  return hasWritten || isChat ? null : t.joining.early.invite;
+  const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
+  return hasWritten || isDirect ? null : t.joining.early.invite;
 }

@@ -8,7 +8,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
-import { isDhtAddress, reachOf } from '../../text/reach.ts';
+import { isDhtAddress, addressScopeOf } from '../../text/reach.ts';
 import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
@@ -63,7 +63,9 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
     return <PrivacyHint words={words.join(' ')} />;
   }
   if (seeds.some(isDhtAddress)) return <PrivacyHint words={t.invitation.elsewhere} />;
-  return reachOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>;
+  return (
+    addressScopeOf(seeds) === 'network' && <p className="field-hint">{t.invitation.onlyNear}</p>
+  );
 }
 
 /**
@@ -75,7 +77,8 @@ export function LocalPageHint(props: {
   readonly reading: InviteParseResult;
 }) {
   const { link, reading } = props;
-  if (reading.kind !== 'read' || reachOf([`${location.hostname}:80`]) !== 'network') return null;
+  if (reading.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
+    return null;
   const by = sanitizeLine(reading.invite.by);
   const isOnSite =
     reading.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);

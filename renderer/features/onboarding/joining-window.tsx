@@ -17,7 +17,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
-import { reachOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -102,7 +102,9 @@ function CancelButton({ className }: { readonly className: string }) {
  */
 function lacksOnlyMember(phase: JoiningPhase): boolean {
   if (phase.mail !== undefined) return true;
-  return phase.notice !== null && !isStuck(phase) && reachOf([phase.target]) === 'everywhere';
+  return (
+    phase.notice !== null && !isStuck(phase) && addressScopeOf([phase.target]) === 'everywhere'
+  );
 }
 
 /** The request goes by mail, so the user has nothing to do: one line below the messages says what happens next. */
@@ -314,14 +316,14 @@ function adviceFor(phase: JoiningPhase): string {
   if (isLocalProblem === true) return notice ?? '';
   if (leadsToWrongHost(deadEnd)) return t.joining.leads.astray;
   if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
-  const reach = reachOf([target]) === 'computer' ? 'computer' : 'network';
+  const reach = addressScopeOf([target]) === 'computer' ? 'computer' : 'network';
   return t.joining.needed[reach](inviterIn(phase));
 }
 
 /** Offers a reminder that asks a member to come online. */
 function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
-  const isNear = reachOf([phase.target]) === 'network' && phase.invited !== undefined;
+  const isNear = addressScopeOf([phase.target]) === 'network' && phase.invited !== undefined;
   const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
   return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
 }

@@ -31,25 +31,24 @@ const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
 /** Minimum number of members for showing the search field. */
 const MANY = 10;
 
-export function PeopleTab({ situation }: { readonly situation: GroupHealth | null }) {
+export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   const status = useChat((state) => state.status);
   const group = useChat((state) => state.app.selected);
   const isTouch = useIsTouch();
-  if (status === null || situation === null) {
+  if (status === null || health === null) {
     return <p className="details-note">{t.people.looking}</p>;
   }
   // A removed member receives no presence from the others.
-  if (situation.kind === 'removed') return <SituationBox situation={situation} />;
+  if (health.kind === 'removed') return <SituationBox health={health} />;
   // In an ordinary state the detail names the leader, which a phone leaves out.
-  const repeatsHeader =
-    situation.headline === situation.label && (isTouch || situation.detail === '');
+  const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>
-      {!repeatsHeader && <SituationBox situation={situation} />}
+      {!repeatsHeader && <SituationBox health={health} />}
       {otherMembersPresence(status) === 'none' && status.direct === undefined && (
         <InviteReminder status={status} />
       )}
-      <Everybody key={group} status={status} isMissed={MISSED.has(situation.kind)} />
+      <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
       {!isTouch && <MailboxSection status={status} />}
       <DeliveryLegend />
     </>
@@ -64,11 +63,11 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
   const areLost = useChat(
     (state) => state.app.capabilities.startsGroups && lostVoters(state, Date.now()).length > 0,
   );
-  const { away, here } = peopleOf(status);
-  const count = here.length + away.length;
+  const { offline, online } = peopleOf(status);
+  const count = online.length + offline.length;
   const isMany = count >= MANY;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
-  const found = { here: here.filter(isFound), away: away.filter(isFound) };
+  const found = { online: online.filter(isFound), offline: offline.filter(isFound) };
   return (
     <div
       className="people-search"
@@ -80,16 +79,16 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
       <div className="people-found">
         {isMany && (
           <p className="details-note" role="status">
-            {found.here.length + found.away.length === 0 && t.people.nobody}
+            {found.online.length + found.offline.length === 0 && t.people.nobody}
           </p>
         )}
-        <PeopleList people={found.here} aria-label={t.people.here} />
-        {found.away.length > 0 && (
+        <PeopleList people={found.online} aria-label={t.people.here} />
+        {found.offline.length > 0 && (
           <section>
             <h2 className="section-title" id={title}>
               {t.people.others}
             </h2>
-            <PeopleList people={found.away} aria-labelledby={title} />
+            <PeopleList people={found.offline} aria-labelledby={title} />
             {areLost && isMissed && (
               <button
                 type="button"
@@ -174,8 +173,8 @@ function namesBeside(field: HTMLElement): readonly HTMLElement[] {
   return [...(field.parentElement?.querySelectorAll<HTMLElement>('.person-name') ?? [])];
 }
 
-function SituationBox({ situation }: { readonly situation: GroupHealth }) {
-  const { detail, headline, kind, progress, tone } = situation;
+function SituationBox({ health }: { readonly health: GroupHealth }) {
+  const { detail, headline, kind, progress, tone } = health;
   return (
     <div className="situation" data-tone={tone} data-situation={kind}>
       <p role="status">
@@ -194,13 +193,13 @@ function SituationBox({ situation }: { readonly situation: GroupHealth }) {
 }
 
 function PersonRow({ person }: { readonly person: Person }) {
-  const { id, isHere, isSelf, isUninvited, key, name } = person;
+  const { id, isOnline, isSelf, isUninvited, key, name } = person;
   const isLeader = !useIsTouch() && person.isLeader;
   const { openDialog } = useActions();
   const isVerified = useChat((state) => !isSelf && state.verifiedKeys.includes(key));
   const isInBrowser = useChat(({ status }) => isLearner(status, key));
   return (
-    <li className="person" data-peer={id} data-here={isHere}>
+    <li className="person" data-peer={id} data-here={isOnline}>
       <MemberAvatar who={key} size="medium" />
       {/* The button's hit area covers the whole row. */}
       <button
@@ -234,13 +233,13 @@ function PersonRow({ person }: { readonly person: Person }) {
 
 /** The line below a person's name. */
 function PersonHints({ person }: { readonly person: Person }) {
-  const { id, isAdmin, isHere, isUninvited, key } = person;
+  const { id, isAdmin, isOnline, isUninvited, key } = person;
   const today = useToday();
   const lastSeen = useChat((state) => describeLastSeen(state, key, today));
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const state = isHere ? t.status.online : lastSeen;
+  const state = isOnline ? t.status.online : lastSeen;
   // A phone's line is short of room, and the status panel names the ids that matter.
   const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
   const notes = lines.filter((note) => note !== '');

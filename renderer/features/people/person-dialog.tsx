@@ -78,8 +78,9 @@ function Facts({ member, name }: { readonly member: MemberEntry; readonly name: 
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(key));
   const isTouch = useIsTouch();
-  const here = status === null ? undefined : peopleOf(status).here.find((one) => one.key === key);
-  const route = here === undefined ? '' : describeRoute(status, here);
+  const online =
+    status === null ? undefined : peopleOf(status).online.find((one) => one.key === key);
+  const route = online === undefined ? '' : describeRoute(status, online);
   const inviter = isSelf(status, invitedBy)
     ? t.person.invitedByYou
     : t.person.invitedBy(authorName(status, invitedBy ?? ''));

@@ -65,9 +65,9 @@ export function ChatWindow(props: {
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
     [language, partnerSeen, status],
   );
-  const situation = useDelayedValue(now, healthDisplayDelay);
+  const health = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);
-  const hint = useComposerHint(situation);
+  const hint = useComposerHint(health);
   return (
     <div
       className="window"
@@ -75,11 +75,11 @@ export function ChatWindow(props: {
       data-stacked={sides.isStacked}
     >
       <div className="window-centre" onPointerDown={closeOverlay} onFocus={closeOverlay}>
-        <Header situation={situation} sides={sides} />
+        <Header health={health} sides={sides} />
         {isSearching && <SearchPanel above={isNarrow} />}
         <InfoBar />
         <TopicBar />
-        <Notices situation={situation} />
+        <Notices health={health} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
           {/* Protocol rows and the language change row heights, so they remount the list. */}
@@ -93,7 +93,7 @@ export function ChatWindow(props: {
           {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
-              <AlwaysOnLine situation={situation} />
+              <AlwaysOnLine health={health} />
               <MailboxOffer key={phase.group} />
               <FileServerOffer key={`files ${phase.group}`} />
               <DayAndNightOffer />
@@ -107,15 +107,15 @@ export function ChatWindow(props: {
         </main>
       </div>
       {details.shown && (details.over || !isSearching) && (
-        <DetailsPanel over={details.over} situation={situation} onClose={closeOverlay} />
+        <DetailsPanel over={details.over} health={health} onClose={closeOverlay} />
       )}
     </div>
   );
 }
 
 /** While this device is offline, a hint about absent members would mislead, so it gives way to `ConnectionNotice`. */
-function useComposerHint(situation: GroupHealth | null): string {
+function useComposerHint(health: GroupHealth | null): string {
   const isHostGone = useIsHostGone();
   const hasNoConnection = useChat(isOffline) || isHostGone;
-  return hasNoConnection && situation?.kind === 'alone' ? '' : (situation?.composerHint ?? '');
+  return hasNoConnection && health?.kind === 'alone' ? '' : (health?.composerHint ?? '');
 }

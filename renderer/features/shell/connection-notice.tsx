@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { reachOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/reach.ts';
 import { Banner } from './banner.tsx';
 
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
@@ -62,7 +62,7 @@ function DelayedNotice({ children }: { readonly children: ReactNode }) {
 function HostGone() {
   const { gone, goneAdvice, goneHint, goneLocal, goneMore } = t.phones;
   const { advice, hint, more } =
-    reachOf([`${location.hostname}:80`]) === 'network'
+    addressScopeOf([`${location.hostname}:80`]) === 'network'
       ? goneLocal
       : { advice: [goneAdvice], hint: goneHint, more: goneMore };
   return (

@@ -18,7 +18,7 @@ import './details-panel.css';
 
 export function DetailsPanel(props: {
   readonly over: boolean;
-  readonly situation: GroupHealth | null;
+  readonly health: GroupHealth | null;
   readonly onClose: () => void;
 }) {
   const isTouch = useIsTouch();
@@ -57,7 +57,7 @@ export function DetailsPanel(props: {
           )}
         </Tabs.List>
         <Tabs.Panel className="details-body" value="people" keepMounted>
-          <PeopleTab situation={props.situation} />
+          <PeopleTab health={props.health} />
         </Tabs.Panel>
         <Tabs.Panel className="details-body" value="lists">
           <OpenLists />

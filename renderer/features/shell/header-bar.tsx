@@ -15,14 +15,14 @@ import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
 interface HeaderBarProps {
-  readonly situation: GroupHealth | null;
+  readonly health: GroupHealth | null;
   readonly sides: Sidebars;
 }
 
 /** Maximum number of avatars; the count beside them covers the rest. */
 const AVATARS_MAX = 5;
 
-export function HeaderBar({ sides, situation }: HeaderBarProps) {
+export function HeaderBar({ sides, health }: HeaderBarProps) {
   const { details } = sides;
   const { endSearch, run } = useActions();
   const isSearching = useChat((state) => state.searching !== null);
@@ -50,16 +50,16 @@ export function HeaderBar({ sides, situation }: HeaderBarProps) {
         <button
           type="button"
           className="header-here"
-          data-tone={situation?.tone}
+          data-tone={health?.tone}
           // The members are unknown while the group opens.
-          aria-label={situation === null ? t.people.title : undefined}
+          aria-label={health === null ? t.people.title : undefined}
           title={details.shown ? undefined : t.header.showDetails}
           onClick={() => {
             if (isSearching || !details.shown) toggleDetails();
           }}
         >
           <Avatars />
-          <span className="header-words">{situation?.label}</span>
+          <span className="header-words">{health?.label}</span>
         </button>
         {details.over && <p className="header-role">{role}</p>}
       </div>
@@ -104,11 +104,11 @@ export function SeenBy() {
 function Avatars() {
   const status = useChat((state) => state.status);
   if (status === null) return null;
-  const { here } = peopleOf(status);
-  if (here.length === 0) return null;
+  const { online } = peopleOf(status);
+  if (online.length === 0) return null;
   return (
     <span className="faces">
-      {here.slice(0, AVATARS_MAX).map(({ key }) => (
+      {online.slice(0, AVATARS_MAX).map(({ key }) => (
         <MemberAvatar key={key} who={key} size="small" />
       ))}
     </span>

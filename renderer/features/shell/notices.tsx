@@ -13,7 +13,7 @@ import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { Banner } from './banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
 
-export function Notices({ situation }: { readonly situation: GroupHealth | null }) {
+export function Notices({ health }: { readonly health: GroupHealth | null }) {
   const notice = useChat((state) => state.notice);
   const forkedBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.forkedBy : undefined));
   const by = useChat(({ status }) =>
@@ -26,8 +26,8 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const { dismissNotice, forkGroup, joinAgain, run } = useActions();
-  const alarm = situation?.tone === 'alarm';
-  const isRemoved = situation?.kind === 'removed';
+  const alarm = health?.tone === 'alarm';
+  const isRemoved = health?.kind === 'removed';
   return (
     <>
       {alarm && (
@@ -35,7 +35,7 @@ export function Notices({ situation }: { readonly situation: GroupHealth | null 
           <div className="notice notice-alarm" role="alert">
             <OctagonAlert size={20} aria-hidden />
             <p>
-              <strong>{situation.headline}</strong> {situation.detail}
+              <strong>{health.headline}</strong> {health.detail}
             </p>
             <button
               type="button"

@@ -71,8 +71,12 @@ function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly Pa
 
 function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
   if (status === null || phase.kind !== 'open') return [];
-  const { away, here } = peopleOf(status);
-  return [...here, ...away].map(({ key, name }) => ({ kind: 'person', words: name, who: key }));
+  const { offline, online } = peopleOf(status);
+  return [...online, ...offline].map(({ key, name }) => ({
+    kind: 'person',
+    words: name,
+    who: key,
+  }));
 }
 
 /** The enabled commands that match the query. */

@@ -12,13 +12,13 @@ import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
 import { Banner } from '../shell/banner.tsx';
 
-export function AlwaysOnLine({ situation }: { readonly situation: GroupHealth | null }) {
+export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {
   const { chooseSettings, openDialog } = useActions();
   const settings = useChat((state) => state.app.settings);
   const hasUnsent = useChat((state) => state.unsent.size > 0);
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
   const isOfUse =
-    settings.alwaysOn === null && situation?.kind === 'alone' && hasUnsent && !hasMailbox;
+    settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;
   const { runsInBackground } = useCapabilities();
   if (!isOfUse || !runsInBackground) return null;
   const end = () => chooseSettings({ ...settings, alwaysOn: false });

@@ -20,10 +20,10 @@ import type { Sidebars } from '../shell/use-sidebars.ts';
 export const HostMenuItems = createContext<ReactNode>(null);
 
 export function TouchHeader(props: {
-  readonly situation: GroupHealth | null;
+  readonly health: GroupHealth | null;
   readonly sides: Sidebars;
 }) {
-  const { sides, situation } = props;
+  const { sides, health } = props;
   const { run } = useActions();
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const title = useChat(groupTitle);
@@ -40,12 +40,12 @@ export function TouchHeader(props: {
         <button
           type="button"
           className="header-here"
-          data-tone={situation?.tone}
-          aria-label={situation === null ? t.people.title : undefined}
+          data-tone={health?.tone}
+          aria-label={health === null ? t.people.title : undefined}
           aria-expanded={sides.details.shown}
           onClick={sides.details.toggle}
         >
-          <span className="header-words">{situation?.label}</span>
+          <span className="header-words">{health?.label}</span>
         </button>
       </div>
       <SeenBy />

@@ -45,7 +45,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
   const reach = useChat(({ status }) => ringReachOf(isJoining ? null : status, FORWARDER !== null));
-  const isChat = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
+  const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || state === 'impossible' || state === dismissed) return null;
@@ -53,7 +53,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
-  const words = { ...usual, ...(isJoining && !isChat && joining) };
+  const words = { ...usual, ...(isJoining && !isDirect && joining) };
   const text = {
     unasked: words.offer,
     on: words.on,

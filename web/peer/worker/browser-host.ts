@@ -104,7 +104,7 @@ export class BrowserHost {
     speakOfDevices();
     const applyLanguage = (): void => setAppLanguage(store.settings().language, facts.language);
     applyLanguage();
-    const room = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
+    const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
     this.#histories = new LongHistories({
       manager: () => this.#manager,
       store,
@@ -119,7 +119,7 @@ export class BrowserHost {
       folder: store.folder,
       log: this.#log,
     });
-    const { manager, peers, user } = this.#openGroups(storage, room, facts);
+    const { manager, peers, user } = this.#openGroups(storage, quota, facts);
     [this.#manager, this.#user] = [manager, user];
     manager.subscribe(this.#push);
     this.#lastScreen = this.#keepLastScreen(storage.screenFile, facts.build);
@@ -158,9 +158,9 @@ export class BrowserHost {
     const applySettings = (): void => {
       applyLanguage();
       manager.applySettings();
-      void room.evictToLimit();
+      void quota.evictToLimit();
     };
-    const system = createSystemHandlers({ applySettings, manager, room, store, windowSession });
+    const system = createSystemHandlers({ applySettings, manager, quota, store, windowSession });
     this.#handlers = { groups: manager, user, windowSession, system };
     const shown = this.#showFirst(facts, storage.retention);
     this.#shown = shown;
@@ -260,7 +260,7 @@ export class BrowserHost {
 
   #openGroups(
     { retention, tree }: MountedStorage,
-    room: DiskQuota,
+    quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageFacts,
   ): Pick<WindowSessionOptions, 'manager' | 'user'> & {
     peers: SuspendablePeers;
@@ -279,7 +279,7 @@ export class BrowserHost {
         {
           ...options,
           openStore,
-          room,
+          quota,
           mailbox,
           webRtc,
           pushTransport,

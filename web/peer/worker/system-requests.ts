@@ -18,7 +18,7 @@ export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly windowSession: Pick<WindowSession, 'startScreen'>;
   readonly store: SettingsStore;
-  readonly room: Pick<DiskQuota, 'bytes' | 'isFull'>;
+  readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly applySettings: () => void;
 }
 
@@ -31,7 +31,7 @@ const UNANSWERED = Object.fromEntries(
 ) as unknown as SystemHandlers;
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
-  const { applySettings, manager, room, store, windowSession } = options;
+  const { applySettings, manager, quota, store, windowSession } = options;
   return {
     ...UNANSWERED,
     ...createDraftFiles(store),
@@ -44,7 +44,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
       applySettings();
       return null;
     },
-    getDiskUsage: () => ({ bytes: room.bytes, isFull: room.isFull }),
+    getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {
       await windowSession.startScreen.showInvite(url);

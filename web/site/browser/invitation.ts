@@ -3,7 +3,7 @@ import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { preferredColourOf } from '../../../renderer/store/colours.ts';
 import { hasJoined, noteAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
-import { reachOf } from '../../../renderer/text/reach.ts';
+import { addressScopeOf } from '../../../renderer/text/reach.ts';
 import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
@@ -38,7 +38,7 @@ export function showInvitation(isOnPhone: boolean): void {
   showWhomToAsk(sanitizeLine(invite.value.by));
   // The site's browser peer reaches a group only through its mailbox.
   const isByMailbox = invite.value.relays.length > 0;
-  find('#only-near').hidden = isByMailbox || reachOf(invite.value.seeds) !== 'network';
+  find('#only-near').hidden = isByMailbox || addressScopeOf(invite.value.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
   title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });

@@ -194,8 +194,8 @@ test('after the retirement, a chat that the thief has begun is not the one with 
 });
 
 /** A group that was founded as a chat, and the invitation with which its founder would send it as `sender` in Choir. */
-async function chatOf(sender: TestApp, isChat = true) {
-  const { peer } = await startPeer(1, { isChat });
+async function chatOf(sender: TestApp, isDirect = true) {
+  const { peer } = await startPeer(1, { isDirect });
   valueOf(
     await peer.direct.begin({ group: new Uint8Array(16), person: 'a'.repeat(64), name: 'Ada' }),
   );

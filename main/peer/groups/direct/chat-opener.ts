@@ -33,7 +33,7 @@ export async function foundChat(
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
-  const entered = await manager.enter(ref, { ...opening, anywhere, isChat: true }, true);
+  const entered = await manager.enter(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!entered.ok) return notReady(entered.error.message);
   const chat = runningOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);

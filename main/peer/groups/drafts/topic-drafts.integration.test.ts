@@ -10,7 +10,7 @@ import { createLogger } from '../../../platform/logger.ts';
 import { type SettingsStore, openSettingsStore } from '../settings-store.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
-import { FakeNode, ready, statusAt } from '../testing/fake-node.ts';
+import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
 import type { WindowSession } from '../window/window-session.ts';
 
 const log = createLogger({ level: 'silent' });
@@ -19,7 +19,7 @@ const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
 const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
 
 let root: string;
-let node: FakeNode;
+let node: FakePeer;
 let store: SettingsStore;
 let manager: GroupManager;
 let windowSession: WindowSession;
@@ -49,7 +49,7 @@ function writeReleased(topic: string | undefined, draft: object = {}): void {
 
 async function start(ids = [TRIP, FOOD]): Promise<void> {
   const topics = ids.map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
-  node = new FakeNode();
+  node = new FakePeer();
   node.early = [ready];
   node.status = (commit) => ({ ...statusAt(commit), topics });
   store = openSettingsStore(root, log);

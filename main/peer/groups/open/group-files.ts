@@ -29,7 +29,7 @@ export class GroupFiles implements FileHandlers {
     return refusingOnError(async () => {
       const { files } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
-      this.#import = await files.take();
+      this.#import = await files.startImport();
       return this.#import === null ? notReady(t.errors.notOpen) : ok(null);
     });
   }
@@ -120,7 +120,7 @@ export class GroupFiles implements FileHandlers {
     return refusingOnError(async () => {
       const { files, messages } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
-      const fileImport = await files.take();
+      const fileImport = await files.startImport();
       if (fileImport === null) return notReady(t.errors.notOpen);
       try {
         for await (const piece of streamChunks(file)) await fileImport.add(piece);
@@ -134,12 +134,12 @@ export class GroupFiles implements FileHandlers {
   }
 
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
-  lend(message: MessageId, name: string): Promise<Result<string, PeerError>> {
+  createTemporaryCopy(message: MessageId, name: string): Promise<Result<string, PeerError>> {
     return refusingOnError(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
-      const path = await files.lend(message, name);
+      const path = await files.createTemporaryCopy(message, name);
       return path === null ? notReady(t.files.notHere) : ok(path);
     });
   }

@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { createLogger } from '../../../platform/logger.ts';
 import { openSettingsStore } from '../settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
-import { FakeNode, ready } from '../testing/fake-node.ts';
+import { FakePeer, ready } from '../testing/fake-peer.ts';
 
 test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
-  const node = new FakeNode();
+  const node = new FakePeer();
   node.early = [ready];
   let site = 'https://a.example';
   const { manager, windowSession } = createGroupFixture(node.open, store, {

@@ -287,7 +287,7 @@ export class GroupOpener {
         staysReadable: true,
         ...(inviteLink !== null && { early: earlyFor(inviteLink) }),
         ...(fork && { fork }),
-        ...(attempt.params.isChat === true && { isChat: true }),
+        ...(attempt.params.isDirect === true && { isDirect: true }),
       },
       (event) => this.#onPeerEvent(attempt, event),
     );
@@ -344,14 +344,18 @@ export class GroupOpener {
       else this.#onWarning(attempt, event.error);
     } else if (event.kind === 'closed') {
       if (attempt.ready !== null && !attempt.failed) this.#becomeEnded();
-    } else if (event.kind === 'fork-offered') this.#onForked(event);
+    } else if (event.kind === 'fork-offered') this.#onForkOffered(event);
     else this.#listener.onEvent(event);
   }
 
   /** A peer that was online at the fork follows it; the user of one that returns later is asked. */
-  #onForked({ by, isHere, roots }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
+  #onForkOffered({
+    by,
+    followsAutomatically,
+    roots,
+  }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
     this.#offeredFork = roots;
-    if (isHere) void this.fork('follow');
+    if (followsAutomatically) void this.fork('follow');
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 

@@ -31,8 +31,8 @@ export interface OpenParams extends Omit<JoinRoute, 'invite'> {
   readonly anywhere: boolean | null;
   /** The name of a new group; null if it is unnamed or already exists. */
   readonly groupName: string | null;
-  /** See `PeerOptions.isChat`. */
-  readonly isChat?: boolean;
+  /** See `PeerOptions.isDirect`. */
+  readonly isDirect?: boolean;
   /** The user typed the id, so a collision is a form error and not a reason to retry. */
   readonly hasChosenId: boolean;
   /** The person or address shown on the joining screen. */

@@ -50,7 +50,7 @@ export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: RunningGroup)
  * The ids of the groups that the file restores, directly or through notes in other restored groups. `isIntact` says whether
  * a group still has the user and the invite.
  */
-export function reachOf(
+export function restorableGroups(
   file: KnownRecoveryFile,
   isIntact: (id: string) => boolean,
 ): ReadonlySet<string> {

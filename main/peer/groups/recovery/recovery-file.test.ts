@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { RECOVERY_FILE_BYTES_MAX, RECOVERY_GROUPS_MAX } from '../../../../shared/ipc/recovery.ts';
 import { createIdentity, secureRandomBytes } from '../../keys/identity.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../../notes/note-sealer.ts';
-import { reachOf } from './coverage.ts';
+import { restorableGroups } from './coverage.ts';
 import {
   createRecoveryWords,
   openRecoveryFile,
@@ -112,6 +112,6 @@ test('a file reaches a newer group only through a chain of intact ones', () => {
     box: '',
     groups: { c: via('b'), b: via('a'), a: via(), d: via('e'), e: via('d') },
   };
-  expect([...reachOf(file, () => true)]).toEqual(['a', 'b', 'c']);
-  expect([...reachOf(file, (id) => id !== 'b')]).toEqual(['a']);
+  expect([...restorableGroups(file, () => true)]).toEqual(['a', 'b', 'c']);
+  expect([...restorableGroups(file, (id) => id !== 'b')]).toEqual(['a']);
 });

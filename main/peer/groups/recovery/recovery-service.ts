@@ -16,7 +16,7 @@ import { notReady } from '../error-text.ts';
 import {
   isRevokedIn,
   obstacleToRecovery,
-  reachOf,
+  restorableGroups,
   recoveryInvitesIn,
   revokeRecoveryInvites,
 } from './coverage.ts';
@@ -185,7 +185,7 @@ export class RecoveryService {
     const kept = settings
       .groups()
       .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
-    return reachOf(
+    return restorableGroups(
       file,
       (id) =>
         kept.some(({ group }) => group === id) &&

@@ -54,7 +54,7 @@ test('three voters without a quorum exchange every kind of record, which is fina
   const mistake = await visit(1, async ({ files, lists, messages }) => {
     valueOf(await messages.react({ message: text, emoji: '👍', isOn: true }));
     valueOf(await lists.checkedPick({ message: list, option: 1, isOn: true }));
-    const intake = await files.take();
+    const intake = await files.startImport();
     await intake?.add(Buffer.from('photo'));
     const digest = (await intake?.end()) ?? '';
     const file = {

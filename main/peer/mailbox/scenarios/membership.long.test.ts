@@ -141,7 +141,7 @@ test('a fork is announced by mail, and those who stay ignore its entries', async
   const peer = await ben.start();
   await until(() =>
     expect(ben.events).toContainEqual(
-      expect.objectContaining({ kind: 'fork-offered', by: key, isHere: false }),
+      expect.objectContaining({ kind: 'fork-offered', by: key, followsAutomatically: false }),
     ),
   );
   expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);

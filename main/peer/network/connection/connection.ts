@@ -89,7 +89,7 @@ export interface ConnectionOwner {
   /** The KNOCK keys that this side sends or accepts. */
   readonly keys: (side: HandshakeSide) => Promise<readonly Uint8Array[]>;
   /** The hash that proves knowledge of the group's history; null while this side has none. */
-  readonly secret: () => Uint8Array | null;
+  readonly firstEntryHash: () => Uint8Array | null;
   /** This side's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
   /** A HELLO has arrived. Returns a refusal, or null to continue. */
@@ -134,7 +134,7 @@ export class Connection {
   #state: ConnectionState = 'knock';
   #timer: Timer | null = null;
   #keys: readonly Uint8Array[] = [];
-  #secret: Uint8Array | null = null;
+  #firstEntryHash: Uint8Array | null = null;
   #knock: Uint8Array | null = null;
   #credentials: Credentials | null = null;
   #ownHello: Hello | null = null;
@@ -181,8 +181,8 @@ export class Connection {
     void owner.keys(side).then((keys) => {
       if (this.#isEnded()) return;
       this.#keys = keys;
-      this.#secret = owner.secret();
-      const known = this.#secret === null ? keys : [this.#secret, ...keys];
+      this.#firstEntryHash = owner.firstEntryHash();
+      const known = this.#firstEntryHash === null ? keys : [this.#firstEntryHash, ...keys];
       if (side === 'dialler') this.#write(knockFrame(known, side, this.#binding));
       this.#reader.begin();
     });
@@ -214,12 +214,12 @@ export class Connection {
   }
 
   /** This side has sent WELCOME. */
-  get agreed(): boolean {
+  get hasSentWelcome(): boolean {
     return this.#hasSentWelcome;
   }
 
   /** The other side has sent WELCOME. */
-  get welcomed(): boolean {
+  get hasReceivedWelcome(): boolean {
     return this.#hasReceivedWelcome;
   }
 
@@ -444,14 +444,16 @@ export class Connection {
     }
     this.#knock = key;
     this.#state = 'hello';
-    const shared = this.#secret === null ? null : this.#keyProvenBy(payload, [this.#secret]);
+    const shared =
+      this.#firstEntryHash === null ? null : this.#keyProvenBy(payload, [this.#firstEntryHash]);
     if (this.side === 'acceptor') {
       const known = shared === null ? [key] : [shared, key];
       this.#write(knockFrame(known, this.side, this.#binding));
     }
     // A peer that has the group's history identifies itself first only if the other side's KNOCK has proven the same history. One
     // side always begins: the dialler if both have a history, otherwise the side that has none.
-    if (this.#secret === null || (shared !== null && this.side === 'dialler')) this.introduce();
+    if (this.#firstEntryHash === null || (shared !== null && this.side === 'dialler'))
+      this.introduce();
   }
 
   #keyProvenBy(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {

@@ -60,6 +60,6 @@ test('an alias proves its own claim and no other', async () => {
 });
 
 test('a group that was founded as a chat admits nobody by an ordinary invite, even if it never begins', async () => {
-  const ada = await startPeer(2, { isChat: true });
+  const ada = await startPeer(2, { isDirect: true });
   expect(await refusalOf(await linkOf(ada.peer))).toMatch(/does not let this peer in/);
 });

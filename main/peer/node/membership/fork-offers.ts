@@ -66,7 +66,7 @@ export class ForkOffers {
     this.#deps.lifecycle.emit({
       kind: 'fork-offered',
       by,
-      isHere: reaction === 'come-along',
+      followsAutomatically: reaction === 'come-along',
       roots,
     });
   }

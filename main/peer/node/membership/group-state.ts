@@ -76,7 +76,7 @@ export class GroupState {
   #roster: Roster | undefined;
   #admission: AdmissionControl | null = null;
   #signatures: RecordVerifier | null = null;
-  #secret: Uint8Array | null = null;
+  #firstEntryHash: Uint8Array | null = null;
   /** Null for a founder. */
   #joinedWith: Credentials | null = null;
   /** Joining peers whose last HELLO lacked a feature that the group needs. */
@@ -117,8 +117,8 @@ export class GroupState {
   }
 
   /** The hash of entry 1, which only admitted peers know. Null while this peer has no history. */
-  get secret(): Uint8Array | null {
-    return this.#secret;
+  get firstEntryHash(): Uint8Array | null {
+    return this.#firstEntryHash;
   }
 
   /** The group's forks, in log order. */
@@ -210,8 +210,8 @@ export class GroupState {
     this.#signatures?.isSignedByAuthor(message) === true;
 
   /** Founds a new group. */
-  async create(isChat: boolean): Promise<void> {
-    const group = createGroup(this.self, isChat);
+  async create(isDirect: boolean): Promise<void> {
+    const group = createGroup(this.self, isDirect);
     this.enter(group);
     // The invite is saved before this peer listens: a local peer that is already dialling looks for it at once. If the start fails,
     // the invite is never used.
@@ -255,7 +255,7 @@ export class GroupState {
   }
 
   applyCommitted({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
-    if (seq === 1) this.#secret = hash.slice();
+    if (seq === 1) this.#firstEntryHash = hash.slice();
   }
 
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */

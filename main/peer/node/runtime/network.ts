@@ -202,7 +202,7 @@ export class PeerNetwork {
         group: group.current,
         keys: () => group.knockKeys(),
         credentials: (knock) => group.credentials(knock),
-        secret: () => group.secret,
+        firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (theirs) => group.admission?.forkRefusalFor(theirs) ?? null,
         authorise: (remote) => group.authorise(remote),
         hasMembershipProof: (remote) => group.hasMembershipProof(remote),

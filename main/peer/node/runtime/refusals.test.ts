@@ -14,7 +14,7 @@ import {
 } from './refusals.ts';
 
 /** Every member that answers refuses, and is trusted. */
-const sure: RefusalContext = { counts: true, isOver: false, isUnanimous: true };
+const sure: RefusalContext = { isTrusted: true, isInviteInvalid: false, isUnanimous: true };
 
 function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
   return {
@@ -81,12 +81,14 @@ describe('fatalErrorFor', () => {
     ['another version, says a stranger', refused('TOO_OLD', { seed: true }), 'joining', null],
     ['garbage', refused('BAD_FRAME', { seed: true }), 'joining', null],
   ])('%s', (_what, refusal, standing, code) => {
-    expect(fatalErrorFor(refusal, standing, { ...sure, isOver: false })?.code ?? null).toBe(code);
+    expect(
+      fatalErrorFor(refusal, standing, { ...sure, isInviteInvalid: false })?.code ?? null,
+    ).toBe(code);
   });
 
   test('a refusal by a peer that was never a voter is not fatal', () => {
     const refusal = refused('ROLLED_BACK', { proven: true });
-    expect(fatalErrorFor(refusal, 'bound', { ...sure, counts: false })).toBeNull();
+    expect(fatalErrorFor(refusal, 'bound', { ...sure, isTrusted: false })).toBeNull();
   });
 
   test.each(['NOT_INVITED', 'INVITE_EXPIRED'] as const)(
@@ -101,8 +103,8 @@ describe('fatalErrorFor', () => {
   test('a joining peer verifies by itself that its invite is closed, whoever refuses it', () => {
     const refusal = refused('INVITE_REVOKED', { seed: true });
     const ending = fatalErrorFor(refusal, 'joining', {
-      counts: false,
-      isOver: true,
+      isTrusted: false,
+      isInviteInvalid: true,
       isUnanimous: false,
     });
     expect(ending).toMatchObject({ code: 'INVITE_REVOKED', fatal: true });
@@ -125,12 +127,12 @@ test.each<[string, number, readonly number[], boolean]>([
   ['a copy of this peer', 1, [1, 2], true],
   ['a stranger', 9, [1, 2], false],
   ['anybody, for a peer that knows no other', 9, [1], true],
-])('the word of %s', (_what, by, voters, counts) => {
+])('the word of %s', (_what, by, voters, isTrusted) => {
   const known = voters.map((id): [string, KnownPeer] => [
     keyOf(id),
     { member: memberOf(id), bound: true, promised: { number: 0, leader: 0 }, nonce: 1 },
   ]);
-  expect(isTrustedToRefuse(keyOf(by), keyOf(1), new Map(known))).toBe(counts);
+  expect(isTrustedToRefuse(keyOf(by), keyOf(1), new Map(known))).toBe(isTrusted);
 });
 
 describe('refusalFor', () => {

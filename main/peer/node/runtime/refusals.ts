@@ -87,9 +87,9 @@ export function isTrustedToRefuse(
 
 export interface RefusalContext {
   /** The refusing peer is trusted: see {@link isTrustedToRefuse}. */
-  readonly counts: boolean;
+  readonly isTrusted: boolean;
   /** This peer has verified that its invite is invalid. */
-  readonly isOver: boolean;
+  readonly isInviteInvalid: boolean;
   /** Every member that answers has been refusing it for a while. */
   readonly isUnanimous: boolean;
 }
@@ -98,19 +98,20 @@ export interface RefusalContext {
 export function fatalErrorFor(
   refused: ConnectionRefused,
   stage: JoinStage,
-  { isUnanimous, counts, isOver }: RefusalContext,
+  { isUnanimous, isTrusted, isInviteInvalid }: RefusalContext,
 ): PeerError | null {
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
-  const trusted = by === 'them' && proven && (counts || (joining && seed));
-  if (code === 'ID_IN_USE' && trusted) return fatalError(code);
-  if (code === 'ROLLED_BACK' && trusted) return OLD_COPY;
+  const isBelieved = by === 'them' && proven && (isTrusted || (joining && seed));
+  if (code === 'ID_IN_USE' && isBelieved) return fatalError(code);
+  if (code === 'ROLLED_BACK' && isBelieved) return OLD_COPY;
   // While the id is unbound, a voter set may still give it to this peer.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
-  if (losesId && trusted) return fatalError('ID_TAKEN');
+  if (losesId && isBelieved) return fatalError('ID_TAKEN');
   // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
-  const isSure = trusted && (isUnanimous || !UNSURE.has(code));
-  if (joining && INVITE_FAILS.has(code) && (isOver || isSure)) return fatalError(code as FatalCode);
+  const isSure = isBelieved && (isUnanimous || !UNSURE.has(code));
+  if (joining && INVITE_FAILS.has(code) && (isInviteInvalid || isSure))
+    return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };
 }
@@ -195,13 +196,17 @@ export class Refusals {
 
   #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
     const { core, group, invite } = this.#deps;
-    const counts = isTrustedToRefuse(refused.key, group.self, core.known);
-    const isOver = invite.isInvalid(refused, wallNow());
+    const isTrusted = isTrustedToRefuse(refused.key, group.self, core.known);
+    const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
-    const ending = fatalErrorFor(refused, this.#joinStage(), { counts, isOver, isUnanimous });
+    const ending = fatalErrorFor(refused, this.#joinStage(), {
+      isTrusted,
+      isInviteInvalid,
+      isUnanimous,
+    });
     const until = this.#deps.checked.invite?.ticket.invite.until;
-    if (ending?.code !== 'INVITE_EXPIRED' || !isOver || until === undefined) return ending;
+    if (ending?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return ending;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
     return { ...fatalError(ending.code, `it ended at ${about}`), about };

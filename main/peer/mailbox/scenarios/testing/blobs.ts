@@ -10,7 +10,7 @@ import { namesAt, type Person, quit, requestToJoin, World } from './world.ts';
 export const PHONE = { learner: true };
 
 export async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
-  const intake = must(await peer.files.take(), 'the group is open');
+  const intake = must(await peer.files.startImport(), 'the group is open');
   for (let at = 0; at < bytes.length; at += FILE_CHUNK_BYTES)
     await intake.add(bytes.subarray(at, at + FILE_CHUNK_BYTES));
   const file = {

@@ -12,7 +12,7 @@ export async function sendPhoto(
   text: string,
   reduced = webpOfSize(1024, 768, REDUCED_BYTES_MAX, text),
 ): Promise<MessageId> {
-  const intake = must(await peer.files.take(), 'the group is open');
+  const intake = must(await peer.files.startImport(), 'the group is open');
   await intake.add(Buffer.from(text));
   const thumbnail = webpOfSize(256, 192, THUMBNAIL_BYTES_MAX);
   const facts = {

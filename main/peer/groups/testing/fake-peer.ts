@@ -31,7 +31,7 @@ export const ready = {
 } as const;
 
 /** Opens fake peers that share this configuration. By default, scripted events come from the one opened last. */
-export class FakeNode {
+export class FakePeer {
   /** The options of each open, in order. */
   readonly opened: PeerOptions[] = [];
   /** Opening waits for this. */
@@ -182,10 +182,10 @@ export const NO_FILES: Peer['files'] = {
   free: () => Promise.resolve(true),
   hasRoom: () => Promise.resolve(true),
   markPlayed: () => {},
-  lend: () => Promise.resolve(null),
+  createTemporaryCopy: () => Promise.resolve(null),
   read: () => Promise.resolve(new Uint8Array(0)),
   stateOf: () => null,
-  take: () => Promise.resolve(null),
+  startImport: () => Promise.resolve(null),
   want: () => {},
 };
 
