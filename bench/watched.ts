@@ -13,7 +13,7 @@ import { Cluster } from '../e2e/processes/cluster.ts';
 import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { openPeer, type Peer } from '../main/peer/assembly/peer.ts';
-import type { PeerTraceListener } from '../main/peer/node/runtime/tracer.ts';
+import type { PeerTraceListener } from '../main/peer/replica-host/runtime/tracer.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { percentilesOf, textOf } from './measure.ts';
 

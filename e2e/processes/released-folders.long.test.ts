@@ -14,7 +14,7 @@ import {
   startPeer,
   until,
   valueOf,
-} from '../../main/peer/node/testing/peers.ts';
+} from '../../main/peer/replica-host/testing/peers.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { webSockets } from '../../main/platform/websocket.ts';

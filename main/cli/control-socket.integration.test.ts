@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
-import { joiningStatus } from '../peer/node/runtime/status.ts';
+import { joiningStatus } from '../peer/replica-host/runtime/status.ts';
 import { serveControlSocket, runStatusCommand } from './control-socket.ts';
 
 /** Any user but root, who bypasses permissions. */

@@ -2,7 +2,7 @@
 import { lazy } from '../../shared/lazy.ts';
 import type { Logger } from '../peer/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
-import type { MailboxOptions } from '../peer/node/peer-options.ts';
+import type { MailboxOptions } from '../peer/replica-host/peer-options.ts';
 
 /** `allowed` may be contacted even if they are not public. Imported lazily, so that a peer without a mailbox starts faster. */
 export async function openRelayPool(

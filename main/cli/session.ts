@@ -6,7 +6,7 @@
 import type { MessageId, PeerError, PeerEvent, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../peer/logger.ts';
-import { forkDecisionOf, type ForkRequest } from '../peer/node/membership/fork.ts';
+import { forkDecisionOf, type ForkRequest } from '../peer/replica-host/membership/fork.ts';
 import { type LeaveMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';

@@ -5,7 +5,7 @@
 import type { PeerError, PeerEvent } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
-import type { ForkRequest } from '../peer/node/membership/fork.ts';
+import type { ForkRequest } from '../peer/replica-host/membership/fork.ts';
 import type { LeaveMode, Peer } from '../peer/assembly/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */

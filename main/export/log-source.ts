@@ -26,7 +26,7 @@ import { hexOf } from '../peer/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
 import { forkPointsOf, type Group, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
-import { votersIn } from '../peer/node/runtime/status.ts';
+import { votersIn } from '../peer/replica-host/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { type ExportSource, readExportEntries, withPending } from '../peer/view/export-source.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';

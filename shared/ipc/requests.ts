@@ -256,7 +256,7 @@ export const MAILBOX_REQUESTS = {
   probeRelays: inGroup({}, orNone<RelayProbe>),
 };
 
-/** Message commands in an open group; handled by main/peer/node/commands/message-commands.ts. */
+/** Message commands in an open group; handled by main/peer/replica-host/commands/message-commands.ts. */
 export const MESSAGE_REQUESTS = {
   /** Forwards a text from another group. Names in it do not become mentions. */
   forwardText: inGroup({ text }, outcome<MessageId>),
@@ -283,7 +283,7 @@ export const MESSAGE_REQUESTS = {
   hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
 };
 
-/** List commands in an open group; handled by main/peer/node/commands/list-commands.ts. */
+/** List commands in an open group; handled by main/peer/replica-host/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
   pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
@@ -293,7 +293,7 @@ export const LIST_REQUESTS = {
   closeList: inGroup({ message }, outcome<MessageId>),
 };
 
-/** Topic commands in an open group; handled by main/peer/node/commands/topic-commands.ts. */
+/** Topic commands in an open group; handled by main/peer/replica-host/commands/topic-commands.ts. */
 export const TOPIC_REQUESTS = {
   /** Returns the topic with this name, creating it if necessary. */
   openTopic: inGroup({ name: line }, outcome<TopicId>),
@@ -322,7 +322,7 @@ export const GROUP_INFO_REQUESTS = {
   restrictInfo: inGroup({ isOn: v.boolean() }, outcome<MessageId>),
 };
 
-/** Membership commands in an open group; handled by main/peer/node/commands/membership-commands.ts. */
+/** Membership commands in an open group; handled by main/peer/replica-host/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),

@@ -8,7 +8,7 @@ import type { List } from '../../../shared/record/list.ts';
 import { filingIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { textIn } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
-import { votersIn } from '../../peer/node/runtime/status.ts';
+import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { type JsonBytes, safeJson } from './json-writer.ts';
 
 /**

@@ -7,7 +7,7 @@ import { filingIn, type Payload, verifiedPayloadOf } from '../../../shared/recor
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { type Filings, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { votersIn } from '../../peer/node/runtime/status.ts';
+import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { describeInfoRecord } from './group-info.ts';
 import { describeListOrTopicRecord } from './lists-and-topics.ts';
 import type { TerminalNames } from './member-names.ts';

@@ -10,9 +10,9 @@ import { type List, type ListStyle, type NewOption, PRESETS } from '../../../sha
 import type { Payload } from '../../../shared/record/payload.ts';
 import { findTopicByName } from '../../../shared/record/topics.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
-import { NO_LIST } from '../../peer/node/commands/list-commands.ts';
-import { badCommandAsync } from '../../peer/node/commands/command-errors.ts';
-import { NO_TOPIC, type TopicRef } from '../../peer/node/commands/topic-commands.ts';
+import { NO_LIST } from '../../peer/replica-host/commands/list-commands.ts';
+import { badCommandAsync } from '../../peer/replica-host/commands/command-errors.ts';
+import { NO_TOPIC, type TopicRef } from '../../peer/replica-host/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, parseTarget, report, usageError } from './command.ts';
 import { printable } from './status-lines.ts';

@@ -4,7 +4,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LIST } from '../../../shared/record/record.ts';
 import type { Filings } from '../../../shared/record/topic.ts';
-import type { ListResult } from '../../peer/node/commands/list-commands.ts';
+import type { ListResult } from '../../peer/replica-host/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { EntryFormatter } from './entry-formatter.ts';
 import type { TerminalListsAndTopics } from './lists-and-topics.ts';

@@ -17,23 +17,23 @@ import type { Push } from '../push/push.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
-import type { DeviceCommands } from '../node/commands/device-commands.ts';
-import type { DirectCommands } from '../node/commands/direct-commands.ts';
-import type { Greetings } from '../node/commands/greetings.ts';
-import type { ListCommands } from '../node/commands/list-commands.ts';
-import type { MembershipCommands } from '../node/commands/membership-commands.ts';
-import type { MessageCommands } from '../node/commands/message-commands.ts';
-import type { TopicCommands } from '../node/commands/topic-commands.ts';
-import { effectiveId, metadataFor } from '../node/folder-metadata.ts';
-import type { History } from '../node/history.ts';
-import { forkGroup } from '../node/membership/fork.ts';
-import { checkOptions, type PeerOptions } from '../node/peer-options.ts';
+import type { DeviceCommands } from '../replica-host/commands/device-commands.ts';
+import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
+import type { Greetings } from '../replica-host/commands/greetings.ts';
+import type { ListCommands } from '../replica-host/commands/list-commands.ts';
+import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
+import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
+import type { TopicCommands } from '../replica-host/commands/topic-commands.ts';
+import { effectiveId, metadataFor } from '../replica-host/folder-metadata.ts';
+import type { History } from '../replica-host/history.ts';
+import { forkGroup } from '../replica-host/membership/fork.ts';
+import { checkOptions, type PeerOptions } from '../replica-host/peer-options.ts';
 import type { LeaveMode } from './shutdown.ts';
-import { type PeerTraceListener, Tracer } from '../node/runtime/tracer.ts';
+import { type PeerTraceListener, Tracer } from '../replica-host/runtime/tracer.ts';
 import { staleWarning } from './stale-folder.ts';
 
 export type { LeaveMode } from './shutdown.ts';
-export type { PeerOptions } from '../node/peer-options.ts';
+export type { PeerOptions } from '../replica-host/peer-options.ts';
 
 /**
  * Opens a data folder and starts its peer. A fresh folder founds a group, or joins one if seeds or an invite are given;

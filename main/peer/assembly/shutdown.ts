@@ -5,16 +5,16 @@ import { err, type Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { LogStore } from '../storage/log-store.ts';
-import { NOT_READY } from '../node/commands/command-errors.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
-import type { MetadataStore } from '../node/folder-metadata.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import { rejoinWithNewId } from '../node/membership/rejoin.ts';
-import type { DetachedMessages } from '../node/recent/detached-messages.ts';
-import type { CoreRunner } from '../node/runtime/core-runner.ts';
-import type { Lifecycle } from '../node/runtime/lifecycle.ts';
-import type { PeerNetwork } from '../node/runtime/network.ts';
-import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import { NOT_READY } from '../replica-host/commands/command-errors.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
+import type { MetadataStore } from '../replica-host/folder-metadata.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import { rejoinWithNewId } from '../replica-host/membership/rejoin.ts';
+import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
+import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
+import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
+import type { PeerNetwork } from '../replica-host/runtime/network.ts';
+import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { withTimeout } from '../with-timeout.ts';
 
 /** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */

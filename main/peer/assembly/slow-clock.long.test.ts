@@ -10,7 +10,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../node/testing/peers.ts';
+} from '../replica-host/testing/peers.ts';
 
 const DAY = 86_400_000;
 

@@ -22,20 +22,24 @@ import { isLoopbackHost, isOwnAddress, parseAddress } from '../addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
-import type { Greetings } from '../node/commands/greetings.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
-import { type MetadataStore, NO_PORT } from '../node/folder-metadata.ts';
-import { type History, uncommittedOnDisk } from '../node/history.ts';
-import type { AccessEnforcer } from '../node/membership/access-enforcer.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { Members } from '../node/membership/members.ts';
-import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../node/peer-options.ts';
-import type { DetachedMessages } from '../node/recent/detached-messages.ts';
+import type { Greetings } from '../replica-host/commands/greetings.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
+import { type MetadataStore, NO_PORT } from '../replica-host/folder-metadata.ts';
+import { type History, uncommittedOnDisk } from '../replica-host/history.ts';
+import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
+import {
+  type CheckedOptions,
+  DEFAULT_HOST,
+  type PeerOptions,
+} from '../replica-host/peer-options.ts';
+import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import type { CommitDispatcher } from './commit-dispatcher.ts';
-import type { CoreRunner } from '../node/runtime/core-runner.ts';
-import type { Lifecycle } from '../node/runtime/lifecycle.ts';
-import type { PeerNetwork } from '../node/runtime/network.ts';
-import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
+import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
+import type { PeerNetwork } from '../replica-host/runtime/network.ts';
+import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 /** A restarting service must not bring back a member that has left for good. */
 const hasLeftForGood: PeerError = {

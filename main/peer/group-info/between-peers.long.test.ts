@@ -16,7 +16,7 @@ import {
   startPeer,
   until,
   valueOf,
-} from '../node/testing/peers.ts';
+} from '../replica-host/testing/peers.ts';
 
 const blobsOf = ({ data }: TestPeer): string[] => {
   const folder = join(data, 'files.noindex');

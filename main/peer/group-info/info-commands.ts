@@ -40,14 +40,14 @@ import {
   badCommandAsync,
   badCommand,
   onlyAdminsCan,
-} from '../node/commands/command-errors.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
-import type { MetadataStore } from '../node/folder-metadata.ts';
-import type { History } from '../node/history.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { Members } from '../node/membership/members.ts';
-import { nameError } from '../node/peer-options.ts';
-import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+} from '../replica-host/commands/command-errors.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
+import type { MetadataStore } from '../replica-host/folder-metadata.ts';
+import type { History } from '../replica-host/history.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
+import { nameError } from '../replica-host/peer-options.ts';
+import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 export interface InfoCommandsDeps {
   readonly files: Pick<FileSharing, 'dropUnsent' | 'startImport'>;

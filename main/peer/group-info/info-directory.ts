@@ -5,8 +5,8 @@ import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberEntry, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { Members } from '../node/membership/members.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
 
 export interface InfoDirectoryDeps {
   readonly files: Pick<FileSharing, 'hasPicture' | 'keepPictures'>;

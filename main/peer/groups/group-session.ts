@@ -34,7 +34,7 @@ import { wallNow } from '../clock.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
-import type { EarlyStore } from '../node/commands/greetings.ts';
+import type { EarlyStore } from '../replica-host/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
 import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';

@@ -8,8 +8,8 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { LeaveMode, Peer } from '../assembly/peer.ts';
-import type { PeerTraceListener } from '../node/runtime/tracer.ts';
-import { disconnectedStatus } from '../node/runtime/status.ts';
+import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
+import { disconnectedStatus } from '../replica-host/runtime/status.ts';
 import { endsGroup } from './opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 

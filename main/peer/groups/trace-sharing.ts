@@ -9,7 +9,7 @@ import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
 import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../assembly/peer.ts';
-import type { PeerTraceListener } from '../node/runtime/tracer.ts';
+import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
 
 /** Interval at which a watching member renews its subscription, milliseconds. */
 const RENEW_MS = 3_000;

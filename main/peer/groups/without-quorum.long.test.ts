@@ -16,7 +16,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../node/testing/peers.ts';
+} from '../replica-host/testing/peers.ts';
 import { openSettingsStore } from './settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 

@@ -16,7 +16,7 @@ import {
 } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromTicket, readInvite } from '../keys/invite.ts';
-import { finalAt, linkOf, startPeer, until, valueOf } from '../node/testing/peers.ts';
+import { finalAt, linkOf, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';

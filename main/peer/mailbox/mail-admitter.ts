@@ -10,9 +10,9 @@ import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import { verifySignature } from '../keys/identity.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { CoreRunner } from '../node/runtime/core-runner.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { Sealer } from './envelope.ts';
 import {
   type JoinRequest,

@@ -6,11 +6,11 @@ import type { GroupView } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
-import { uncommittedInReplica } from '../node/history.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { Members } from '../node/membership/members.ts';
-import type { CoreRunner } from '../node/runtime/core-runner.ts';
-import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import { uncommittedInReplica } from '../replica-host/history.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
+import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
+import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { addressOf } from './nostr/address.ts';
 
 export interface MailRosterDeps {

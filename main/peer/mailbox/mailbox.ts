@@ -40,9 +40,9 @@ import {
 import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { badCommandAsync, onlyAdminsCan } from '../node/commands/command-errors.ts';
-import { uncommittedInReplica } from '../node/history.ts';
-import { votersIn } from '../node/runtime/status.ts';
+import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
+import { uncommittedInReplica } from '../replica-host/history.ts';
+import { votersIn } from '../replica-host/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { MailRoster } from './mail-roster.ts';
 import type { MailService, MailServiceDeps } from './mail-service.ts';

@@ -5,7 +5,7 @@ import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { bytesOfHex, hexOf } from '../bytes.ts';
 import { monotonicNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { NoticePoster } from './notice-poster.ts';

@@ -6,8 +6,8 @@ import { encodeSubscription, type Subscription } from '../../../shared/push/subs
 import { bytesOfHex, hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { type Identity, verifySignature } from '../keys/identity.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { Members } from '../node/membership/members.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
 import type { MailStore } from './mail-store.ts';
 
 export interface SubscriptionStoreDeps {

@@ -20,9 +20,9 @@ import {
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../shared/view/seats.ts';
-import type { History } from '../node/history.ts';
-import type { GroupState } from '../node/membership/group-state.ts';
-import type { StatusReporter } from '../node/runtime/status-reporter.ts';
+import type { History } from '../replica-host/history.ts';
+import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 /** Only the newest open lists are tried; the window lists no more either. */
 const LISTS_MAX = 100;

@@ -8,12 +8,12 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { decodeRecord, NOTE } from '../../../shared/record/record.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
-import { badCommandAsync } from '../node/commands/command-errors.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
-import { type History, uncommittedInReplica } from '../node/history.ts';
-import type { DetachedMessages } from '../node/recent/detached-messages.ts';
-import type { CoreRunner } from '../node/runtime/core-runner.ts';
-import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import { badCommandAsync } from '../replica-host/commands/command-errors.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
+import { type History, uncommittedInReplica } from '../replica-host/history.ts';
+import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
+import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
+import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import type { NoteSealer } from './note-sealer.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;

@@ -22,7 +22,7 @@ import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
 import type { Doorbells, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
-import type { Lifecycle } from '../node/runtime/lifecycle.ts';
+import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { createDoorbells } from './doorbells.ts';
 import { RecordTracker, type RecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';

@@ -5,7 +5,7 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
-import type { PeerOptions } from '../node/peer-options.ts';
+import type { PeerOptions } from '../replica-host/peer-options.ts';
 import type { RecordPublisher, RecordPublisherDeps } from './record-publisher.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 

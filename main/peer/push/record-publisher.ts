@@ -14,7 +14,7 @@ import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import { MailRoster, type MailRosterDeps } from '../mailbox/mail-roster.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { Outbox } from '../node/commands/outbox.ts';
+import type { Outbox } from '../replica-host/commands/outbox.ts';
 
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;

@@ -1,7 +1,7 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { expect, test } from 'vitest';
 import { quit } from '../mailbox/scenarios/testing/world.ts';
-import { linkOf, until, valueOf } from '../node/testing/peers.ts';
+import { linkOf, until, valueOf } from '../replica-host/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
 

@@ -3,7 +3,7 @@
  * reaches nobody without them, so it keeps those records beside the membership.
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import { writeDetached } from '../../../main/peer/node/recent/detached-file.ts';
+import { writeDetached } from '../../../main/peer/replica-host/recent/detached-file.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';

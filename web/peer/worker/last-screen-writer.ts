@@ -5,7 +5,7 @@
  */
 import { Alarm } from '../../../main/peer/clock.ts';
 import { FIRST_NUMBERING } from '../../../main/peer/groups/conversation.ts';
-import { disconnectedStatus } from '../../../main/peer/node/runtime/status.ts';
+import { disconnectedStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';

@@ -1,6 +1,6 @@
 /** JSON commands that fork the group, query the peer, or end the session. */
 import * as v from 'valibot';
-import type { ForkRequest } from '../../../peer/node/membership/fork.ts';
+import type { ForkRequest } from '../../../peer/replica-host/membership/fork.ts';
 import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
 
 /** Default number of entries in a `history` event. */

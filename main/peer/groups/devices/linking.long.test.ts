@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { selfOf } from '../../../../shared/persons.ts';
-import { linkOf, startPeer, until, valueOf } from '../../node/testing/peers.ts';
+import { linkOf, startPeer, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { DEVICES_FILE, PAIRING_REF } from './device-options.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 

@@ -7,7 +7,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import type { Logger } from '../../logger.ts';
-import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../replica-host/membership/ids.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';

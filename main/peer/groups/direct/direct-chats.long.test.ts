@@ -6,7 +6,7 @@ import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../../shared/record/record.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
-import { SILENT, until, valueOf } from '../../node/testing/peers.ts';
+import { SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { RelaySupply } from '../mailbox/relay-supply.ts';
 import { writeNote } from '../user/note-bus.ts';

@@ -3,7 +3,7 @@ import { must } from '../../../../shared/assert.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
-import { SILENT, until, valueOf } from '../../node/testing/peers.ts';
+import { SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { subscriptionAt } from '../../push/testing/phones.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { RelaySupply } from '../mailbox/relay-supply.ts';

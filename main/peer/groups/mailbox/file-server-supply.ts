@@ -1,7 +1,7 @@
 /** The file servers that an admin's app picks from, and the options with which its peers use a group's servers. */
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
-import type { FileServerOptions } from '../../node/peer-options.ts';
+import type { FileServerOptions } from '../../replica-host/peer-options.ts';
 
 const SERVERS_KEPT = 3;
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { ok } from '../../../../shared/result.ts';
-import { SILENT } from '../../node/testing/peers.ts';
+import { SILENT } from '../../replica-host/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { GroupMailbox } from './group-mailbox.ts';
 import { RelaySupply } from './relay-supply.ts';

@@ -4,7 +4,7 @@ import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import type { Logger } from '../../logger.ts';
 import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
-import type { MailboxOptions } from '../../node/peer-options.ts';
+import type { MailboxOptions } from '../../replica-host/peer-options.ts';
 import { FileServerSupply, type FileServerSupplyOptions } from './file-server-supply.ts';
 
 export interface RelaySupplyOptions {

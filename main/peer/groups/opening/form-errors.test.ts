@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { type FatalCode, type PeerError, requiresRejoin } from '../../../../shared/model.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import { nameError } from '../../node/peer-options.ts';
+import { nameError } from '../../replica-host/peer-options.ts';
 import { rejectionText } from '../error-text.ts';
 import { endsGroup, type FormContext, formErrorFor } from './form-errors.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linkOf, startPeer, valueOf } from '../../node/testing/peers.ts';
+import { linkOf, startPeer, valueOf } from '../../replica-host/testing/peers.ts';
 import { inviteSummary } from './opening.ts';
 
 test('an invite names its inviter, and a link for a device names none', async () => {

@@ -12,10 +12,10 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { parseDeviceLink, parseInvite, type Invitation } from '../../keys/invite.ts';
-import type { ForkRequest } from '../../node/membership/fork.ts';
+import type { ForkRequest } from '../../replica-host/membership/fork.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
-import { FOUNDER_ID, randomJoinerId } from '../../node/membership/ids.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../replica-host/membership/ids.ts';
 import type { JoinRoute } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 

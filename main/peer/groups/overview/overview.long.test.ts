@@ -15,7 +15,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../node/testing/peers.ts';
+} from '../../replica-host/testing/peers.ts';
 import type { NotifiableMessage } from '../notifier.ts';
 import { openSettingsStore } from '../settings-store.ts';
 import { SuspendablePeers } from '../suspendable-peer.ts';

@@ -17,9 +17,9 @@ import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protoc
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
-import type { GroupState } from '../../node/membership/group-state.ts';
-import type { CoreRunner } from '../../node/runtime/core-runner.ts';
-import { votersIn } from '../../node/runtime/status.ts';
+import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
+import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';

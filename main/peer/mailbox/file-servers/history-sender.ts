@@ -17,7 +17,7 @@ import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
-import type { CoreRunner } from '../../node/runtime/core-runner.ts';
+import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import { deviceIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';

@@ -4,7 +4,7 @@ import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { PresenceTracker } from '../../groups/presence.ts';
-import { until, valueOf } from '../../node/testing/peers.ts';
+import { until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import { finalAt, until, valueOf } from '../../node/testing/peers.ts';
+import { finalAt, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
 import { countOf, expectFile, expectMail, leaveFile, sendFile } from './testing/blobs.ts';
 

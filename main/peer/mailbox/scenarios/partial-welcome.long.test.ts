@@ -4,7 +4,7 @@ import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { finalAt, linkOf, until, valueOf } from '../../node/testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   finalTexts,
   namesAt,

@@ -16,7 +16,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../../node/testing/peers.ts';
+} from '../../../replica-host/testing/peers.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
 import type { GroupSession } from '../../group-session.ts';

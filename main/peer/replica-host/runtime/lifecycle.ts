@@ -88,7 +88,7 @@ export class Lifecycle {
 
   /**
    * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it under
-   * a new id (main/peer/node/membership/rejoin.ts).
+   * a new id (main/peer/replica-host/membership/rejoin.ts).
    */
   rolledBack(error: PeerError, theirPromise: Epoch | null): void {
     if (this.#isClosing) return;
