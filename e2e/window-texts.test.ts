@@ -84,10 +84,10 @@ test('no window test copies a text of the product', () => {
 });
 
 test.each([
-  [`page.getByRole('button', { name: ${JSON.stringify(t.words.cancel)} })`, 1],
+  [`page.getByRole('button', { name: ${JSON.stringify(t.common.cancel)} })`, 1],
   [`page.getByText(/^${t.conversation.toLatest}/)`, 1],
   [`expect(shown).toBe(${JSON.stringify(t.rows.founded('Ada'))})`, 1],
-  [`page.getByText(t.words.cancel); app.say('Who drives to the cabin?')`, 0],
+  [`page.getByText(t.common.cancel); app.say('Who drives to the cabin?')`, 0],
 ])('%s has %i copies', (source, copies) => {
   expect(copiesIn(source)).toHaveLength(copies);
 });

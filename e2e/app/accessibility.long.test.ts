@@ -73,7 +73,7 @@ test(
     await show('no-quorum', LARGE_TEXT);
     await check('conversation');
     for (const item of [t.group.rename, t.group.changeName, t.group.export, t.group.leave]) {
-      await app.page.getByRole('button', { name: t.words.more, exact: true }).click();
+      await app.page.getByRole('button', { name: t.common.more, exact: true }).click();
       await app.page.getByRole('menuitem', { name: item }).click();
       await app.page.getByRole('dialog').waitFor();
       await check(item.replaceAll(/\W/g, ''));
@@ -82,7 +82,7 @@ test(
     await show('groups', SMALLEST);
     const name = await app.page.getByRole('heading', { level: 1 }).boundingBox();
     expect(name?.width).toBeGreaterThan(100);
-    await app.page.getByRole('button', { name: t.words.more, exact: true }).click();
+    await app.page.getByRole('button', { name: t.common.more, exact: true }).click();
     const menu = await app.page.getByRole('menu').boundingBox();
     expect((menu?.y ?? 0) + (menu?.height ?? 0)).toBeLessThanOrEqual(SMALLEST.height);
     await check('menu');
@@ -165,12 +165,12 @@ test('axe finds nothing in a message with all its attached elements', async () =
   expect(await axeViolations(app)).toEqual([]);
   await app.page.getByRole('button', { name: '❤️' }).click();
   await message
-    .getByRole('button', { name: `❤️ 1 ${t.message.reactedAloud(t.words.you)}` })
+    .getByRole('button', { name: `❤️ 1 ${t.message.reactedAloud(t.common.you)}` })
     .waitFor();
   await clickHoverButton(message, t.message.moreActions);
-  await app.page.getByRole('menuitem', { name: t.words.details }).waitFor();
+  await app.page.getByRole('menuitem', { name: t.common.details }).waitFor();
   expect(await axeViolations(app)).toEqual([]);
-  await app.page.getByRole('menuitem', { name: t.words.details }).click();
+  await app.page.getByRole('menuitem', { name: t.common.details }).click();
   await app.page.getByRole('dialog', { name: t.about.title }).waitFor();
   expect(await axeViolations(app)).toEqual([]);
 });

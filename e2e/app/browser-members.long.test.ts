@@ -31,7 +31,7 @@ test('a phone sends a photo and invites a phone; People marks both, and an admin
   await bens.say('My screen');
   await ada.conversation.locator('.picture').waitFor();
   await bens.app.saveScreenshots('phone-conversation');
-  await bens.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await bens.tap(page.getByRole('button', { name: t.common.more, exact: true }));
   await bens.tap(page.getByRole('menuitem', { name: t.invite.title }));
   const url = await scanCode(bens.app);
   await bens.app.saveScreenshots('phone-invites');

@@ -94,7 +94,7 @@ describe.each([
       await phone.app.saveScreenshots('browser-not-saved');
     }
     await phone.say('refused');
-    await page.getByText(t.endings.DISK.words).waitFor();
+    await page.getByText(t.endings.DISK.body).waitFor();
     await phone.app.saveScreenshots('browser-full');
 
     const back = await restart();
@@ -160,7 +160,7 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   };
   const dialogFile = `assets/${assets.find((name) => name.startsWith('group-info-dialog-'))}`;
   const openDialog = async (): Promise<void> => {
-    await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+    await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
     await phone.tap(page.getByRole('menuitem', { name: t.groupInfo.title }));
   };
   rmSync(join(folder, 'app', dialogFile));
@@ -192,10 +192,10 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   release('service-worker.js', '"id":"', '"id":"third');
   await openDialog();
   const failure = page.getByRole('dialog', { name: t.cards.broken.title });
-  await failure.getByText(t.cards.notLoaded.words).waitFor();
+  await failure.getByText(t.cards.notLoaded.body).waitFor();
   await take.waitFor();
   await phone.app.saveScreenshots('browser-not-loaded');
-  await phone.tap(failure.getByRole('button', { name: t.words.close }));
+  await phone.tap(failure.getByRole('button', { name: t.common.close }));
   await composer.fill('a whole thought');
   await openDialog();
   await phone.tap(failure.getByRole('button', { name: t.cards.notLoaded.again }));

@@ -15,7 +15,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
   const port = await freePort();
   await ada.startGroup({ id: 7, name: 'Ada', port: await freePort() }, 'Family');
   await ada.untilOpen();
-  await ada.page.getByRole('button', { name: t.words.newGroup }).click();
+  await ada.page.getByRole('button', { name: t.common.newGroup }).click();
   await ada.startGroup({ id: 2, name: 'Ada', port }, 'Lake weekend');
   await ada.page.getByRole('heading', { name: 'Lake weekend' }).waitFor();
   await ben.joinGroup({ id: 1, name: 'Ben', port: await freePort() }, `127.0.0.1:${port}`);
@@ -34,7 +34,7 @@ test('members see typing indicators and read receipts, forward messages, and ren
   await expect.poll(() => ada.page.getByText(t.composer.writing(['Ben'])).count()).toBe(0);
 
   await clickHoverButton(ada.page.getByRole('article').first(), t.message.moreActions);
-  await ada.page.getByRole('menuitem', { name: t.words.details }).click();
+  await ada.page.getByRole('menuitem', { name: t.common.details }).click();
   await ada.page.getByRole('dialog').getByText(t.about.readBy).waitFor();
   await ada.saveScreenshots('read-by');
   await ada.page.keyboard.press('Escape');

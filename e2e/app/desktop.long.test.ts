@@ -55,7 +55,7 @@ test.skipIf(!canPlay)(
     await app.group('Lake weekend').waitFor();
     await desktop.until(/^icon /);
     // Playwright emulates focus and visibility, even while the window is hidden.
-    await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+    await app.page.getByRole('button', { name: t.common.newGroup, exact: true }).click();
     await closeWindow(app);
     await desktop.until(like(`notification ${ANY_NUMBER} ${t.notifications.goesOn.title} |`));
     expect([app.isUp(), await isVisible(app)]).toEqual([true, false]);

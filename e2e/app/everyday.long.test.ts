@@ -163,7 +163,7 @@ test('a poll has no seats, and the menu of a photo is grouped', async () => {
   await ada.page.getByLabel(t.lists.form.option(2)).waitFor();
   expect(await ada.page.getByLabel(t.lists.form.seatsOf(1)).count()).toBe(0);
   await photograph(ada, 'poll');
-  await button(ada, t.words.cancel).click();
+  await button(ada, t.common.cancel).click();
 
   await pastePicture(ada, { type: 'image/png' });
   await ada.say('Our sunset');
@@ -172,7 +172,7 @@ test('a poll has no seats, and the menu of a photo is grouped', async () => {
   await item(ada, t.files.copyPicture).waitFor();
   expect(await ada.page.getByRole('menu').getByRole('group').count()).toBe(4);
   expect(await item(ada, t.files.free).count()).toBe(0);
-  await item(ada, t.words.more).press('ArrowRight');
+  await item(ada, t.common.more).press('ArrowRight');
   await item(ada, t.files.free).waitFor();
   await ada.saveScreenshots('photo-menu');
 });
@@ -216,13 +216,13 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   const { app } = phone;
   const { conversation, page } = app;
   const tapItems = async (...names: readonly string[]): Promise<void> => {
-    await phone.tap(button(app, t.words.more));
+    await phone.tap(button(app, t.common.more));
     for (const name of names) await phone.tap(item(app, name));
   };
   await phone.join('Cleo');
   await conversation.getByText('under the mat').click({ button: 'right' });
   await app.saveScreenshots('phone-message-menu');
-  for (const name of [t.words.more, t.saved.add]) await phone.tap(item(app, name));
+  for (const name of [t.common.more, t.saved.add]) await phone.tap(item(app, name));
   await page.goto(lake.url);
   await phone.join('Cleo');
   await conversation.getByText('The key to the boat').waitFor();
@@ -233,7 +233,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
     .getByRole('link', { name: 'https://boats.example/keys' })
     .waitFor();
   await photograph(app, 'phone-links');
-  await phone.tap(button(app, t.words.close));
+  await phone.tap(button(app, t.common.close));
   await tapItems(t.muting.mute, t.muting.durations.day);
   await phone.tap(button(app, t.groups.title));
   await app.group('Lake').click({ button: 'right' });

@@ -38,7 +38,7 @@ test('other files appear as a named row, and download once a peer with a copy is
   const film = ben.conversation.getByRole('group', { name: fileNamed('Film.mov') });
   await film.getByRole('button', { name: t.files.save }).waitFor();
   await clickHoverButton(ben.conversation.getByRole('article').last(), t.message.moreActions);
-  await ben.page.getByRole('menuitem', { name: t.words.more }).click();
+  await ben.page.getByRole('menuitem', { name: t.common.more }).click();
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();
   await film.getByRole('button', { name: t.files.fetch(11 * 1024 * 1024) }).waitFor();
   await ben.saveScreenshots('files');
@@ -138,7 +138,7 @@ test('a sent file can be copied, opened and forwarded, and its copies are delete
       return '';
     };
   });
-  await choose(t.words.more);
+  await choose(t.common.more);
   await page.getByRole('menuitem', { name: t.files.openIt }).click();
   const opened = (): Promise<string> =>
     ada.electron.evaluate(() => (globalThis as { opened?: string }).opened ?? '');

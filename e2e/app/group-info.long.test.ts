@@ -92,23 +92,23 @@ test('the date and the booking stay in sight, until one is unpinned or deleted',
   await chooseInMenuOf('3 July', t.pins.pin);
   await barOf(ben).getByText(t.pins.by('Ada')).waitFor();
   await messageOf(ben, BOOKING).dispatchEvent('contextmenu');
-  for (const name of [t.words.more, t.pins.pin])
+  for (const name of [t.common.more, t.pins.pin])
     await phone.tap(ben.page.getByRole('menuitem', { name, exact: true }));
   await barOf(ada).getByText(t.pins.position(1, 2)).waitFor();
   await ada.conversation.getByText(t.groupInfo.rows.pin('Ben')).waitFor();
   await messageOf(ada, BOOKING).getByText(t.pins.by('Ben')).waitFor();
 
-  await button(ada, t.words.more).click();
+  await button(ada, t.common.more).click();
   await ada.page.getByRole('menuitem', { name: t.groupInfo.title }).click();
   await button(ada, t.groupInfo.addDescription).click();
   await ada.page.getByRole('textbox', { name: t.groupInfo.description }).fill(DESCRIPTION);
   // Escape throws nothing away.
   await ada.page.keyboard.press('Escape');
-  await button(ada, t.words.more).click();
+  await button(ada, t.common.more).click();
   await ada.page.getByRole('menuitem', { name: t.groupInfo.title }).click();
   await ada.page.getByRole('textbox', { name: t.groupInfo.description }).waitFor();
   await ada.saveScreenshots('info-editing');
-  await button(ada, t.words.save).click();
+  await button(ada, t.common.save).click();
   await barOf(ben).getByText('Class trip').waitFor();
   await ada.page.keyboard.press('Escape');
   for (const [name, app] of Object.entries({ ada, ben })) await app.saveScreenshots(`pins-${name}`);
@@ -126,7 +126,7 @@ test('the date and the booking stay in sight, until one is unpinned or deleted',
   await chooseInMenuOf('3 July', t.message.delete);
   await ada.page.getByRole('dialog').getByRole('button').last().click();
   await ben.page.getByText(t.pins.none).waitFor();
-  await phone.tap(button(ben, t.words.close));
+  await phone.tap(button(ben, t.common.close));
 });
 
 test('pictures are cropped by mouse, keyboard and touch, and a replaced one leaves the disk', async () => {
@@ -134,7 +134,7 @@ test('pictures are cropped by mouse, keyboard and touch, and a replaced one leav
     readdirSync(ada.data, { recursive: true, encoding: 'utf8' }).filter(
       (name) => /\b[0-9a-f]{64}$/.test(name) && !name.includes('.at-'),
     );
-  const save = (app: AppDriver): Locator => button(app, t.words.save);
+  const save = (app: AppDriver): Locator => button(app, t.common.save);
   await barOf(ada).getByText('Class trip').click();
   const { x, y, width } = (await (await choosePhoto(ada)).boundingBox())!;
   await ada.page.getByRole('slider', { name: t.pictures.zoom }).fill('2');

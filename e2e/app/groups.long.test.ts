@@ -59,7 +59,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
   await app.say('I can bring the stove');
   await lake.peer.until('Ada is heard', () => lake.peer.texts().length === 1);
 
-  await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+  await app.page.getByRole('button', { name: t.common.newGroup, exact: true }).click();
   await app.startGroup({ id: 5, name: 'Ada', port: await freePort() }, 'Diary');
   await app.untilOpen();
   await app.say('Dear diary');
@@ -135,7 +135,7 @@ test('three groups in one app, one of them in use elsewhere and then damaged', a
       says('Diary', t.endings.CORRUPT.short),
     ]);
   await again.saveScreenshots('groups-damaged');
-  await again.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+  await again.page.getByRole('button', { name: t.common.newGroup, exact: true }).click();
   await again.page.getByRole('heading', { name: t.start.start.title }).waitFor();
 
   await again.group('Lake weekend').click();

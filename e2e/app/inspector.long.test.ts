@@ -203,7 +203,7 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   await photograph(page, 'inspector');
   // A message in the conversation links to its trace.
   await clickHoverButton(ada.page.getByRole('article').last(), t.message.moreActions);
-  await ada.page.getByRole('menuitem', { name: t.words.details }).click();
+  await ada.page.getByRole('menuitem', { name: t.common.details }).click();
   await ada.page.getByRole('button', { name: t.about.watch }).click();
   await page.getByText(protocol.ways.steps.numbered('Cleo')).waitFor();
   expect(await axeViolations({ page })).toEqual([]);

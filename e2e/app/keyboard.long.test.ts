@@ -71,7 +71,7 @@ test('a group can be started and written to with the keyboard alone', async () =
   await untilIn(app.page.getByRole('dialog', { name: t.message.reactWith }));
   await keyboard.press('Enter');
   await message
-    .getByRole('button', { name: `👍 1 ${t.message.reactedAloud(t.words.you)}` })
+    .getByRole('button', { name: `👍 1 ${t.message.reactedAloud(t.common.you)}` })
     .waitFor();
 });
 
@@ -85,7 +85,7 @@ test('axe finds nothing in a conversation, empty and not, with its menu and the 
   await app.page.getByRole('tab', { name: t.hood.title }).click();
   await app.saveScreenshots('under-the-hood');
   expect(await axeViolations(app)).toEqual([]);
-  await app.page.getByRole('button', { name: t.words.more }).click();
+  await app.page.getByRole('button', { name: t.common.more }).click();
   await app.page.getByRole('menu').waitFor();
   expect(await axeViolations(app)).toEqual([]);
   await app.page.keyboard.press('Escape');
@@ -113,14 +113,14 @@ test('closing a menu or a dialog restores the focus', async () => {
   await message.getByRole('button', { name: t.message.moreActions }).press('Enter');
   await app.page.getByRole('menu').press('Escape');
   await untilIn(message);
-  for (const item of [t.words.details, t.message.delete]) {
+  for (const item of [t.common.details, t.message.delete]) {
     await message.getByRole('button', { name: t.message.moreActions }).press('Enter');
     await app.page.getByRole('menuitem', { name: item }).press('Enter');
     await dialog.press('Escape');
     await untilIn(message);
   }
 
-  const more = app.page.getByRole('button', { name: t.words.more, exact: true });
+  const more = app.page.getByRole('button', { name: t.common.more, exact: true });
   await more.press('Enter');
   await app.page.getByRole('menuitem', { name: t.group.rename }).press('Enter');
   await dialog.press('Escape');
@@ -128,6 +128,6 @@ test('closing a menu or a dialog restores the focus', async () => {
 
   const person = app.page.getByRole('tabpanel').getByRole('button', { name: 'Ada' });
   await person.press('Enter');
-  await dialog.getByRole('button', { name: t.words.close }).press('Enter');
+  await dialog.getByRole('button', { name: t.common.close }).press('Enter');
   await untilIn(person);
 });

@@ -109,7 +109,7 @@ test('a topic shows its own messages, counts unread ones, and inserts a moved on
 
   // A search result in another topic navigates out of this one.
   await ben.page.keyboard.press('ControlOrMeta+f');
-  await ben.page.getByRole('combobox', { name: t.words.search }).fill(t.topics.search('food'));
+  await ben.page.getByRole('combobox', { name: t.common.search }).fill(t.topics.search('food'));
   await ben.page.getByRole('option', { name: /I bring bread/ }).click();
   await ben.conversation.getByText('I bring bread').waitFor();
   expect(await topic(ben, t.topics.everything).getAttribute('aria-current')).toBe('true');

@@ -93,7 +93,7 @@ test('members reply, react, edit and mention, also while the other member is off
   await details.getByText('Who drives?', { exact: true }).waitFor();
   await expect
     .poll(() => details.innerText())
-    .toMatch(new RegExp(`${t.about.storedBy}\\s+.*Ben.*${t.words.you}`));
+    .toMatch(new RegExp(`${t.about.storedBy}\\s+.*Ben.*${t.common.you}`));
   await ada.saveScreenshots('details');
   await ada.page.keyboard.press('Escape');
 

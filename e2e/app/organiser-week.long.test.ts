@@ -23,11 +23,11 @@ async function foundChoir(ada) {
   await ada.app.say(PIN);
   await conversation.getByRole('article').getByText(PIN).click({ button: 'right' });
   await page.getByRole('menuitem', { name: t.pins.pin }).click();
-  await button(ada, t.words.more).click();
+  await button(ada, t.common.more).click();
   await page.getByRole('menuitem', { name: t.groupInfo.title }).click();
   await button(ada, t.groupInfo.addDescription).click();
   await page.getByRole('textbox', { name: t.groupInfo.description }).fill(DESCRIPTION);
-  await button(ada, t.words.save).click();
+  await button(ada, t.common.save).click();
   await page.getByRole('dialog').getByText(t.groupInfo.editDescription).waitFor();
   await page.keyboard.press('Escape');
   await ada.look('1-founded');
@@ -79,7 +79,7 @@ function hasScore(phone) {
 }
 
 async function openChatWith(phone, name) {
-  await button(phone, t.words.more).click();
+  await button(phone, t.common.more).click();
   await phone.app.page.getByRole('menuitem', { name: t.people.title, exact: true }).click();
   await button(phone, name).click();
   await button(phone, t.direct.write(name)).click();

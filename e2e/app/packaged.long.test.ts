@@ -117,7 +117,7 @@ test('its lab starts three peers, though the package runs no plain Node', async 
   const page = browser?.contexts()[0]?.pages()[0];
   // The invite is still open.
   await page?.keyboard.press('Escape');
-  await page?.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+  await page?.getByRole('button', { name: t.common.newGroup, exact: true }).click();
   const [lab] = await Promise.all([
     page?.context().waitForEvent('page'),
     page?.getByRole('button', { name: t.sight.tryIt }).click(),

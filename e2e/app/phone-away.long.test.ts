@@ -66,7 +66,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.say('And jam');
   await expect.poll(() => finalTexts(back)).toContain('And jam');
   expect(await offer.count()).toBe(0);
-  await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
   await phone.tap(page.getByRole('menuitem', { name: english.install.menu }));
   await page.getByText(english.install.byHand).waitFor();
 });
@@ -100,7 +100,7 @@ test('the invitation says who is there, joins only on a tap, and takes the chat 
   // Notifications come before the Home Screen, and the menu says that they are off until they are on.
   await page.getByText(english.notifications.offer).waitFor();
   expect(await page.getByText(english.install.offer).count()).toBe(0);
-  await phone.tap(page.getByRole('button', { name: t.words.more, exact: true }));
+  await phone.tap(page.getByRole('button', { name: t.common.more, exact: true }));
   await phone.tap(page.getByRole('menuitem', { name: english.notifications.turnOn }));
   await page.getByText(english.install.offer).waitFor();
   // The offer stays until she leaves the chat.

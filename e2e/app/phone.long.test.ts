@@ -80,7 +80,7 @@ test('a suspended page catches up, and learns when its host has another address'
   const phone = await Phone.open(launcher, await scanCode(ada, t.phones.largeCode));
   await ada.saveScreenshots('invite-large');
   await ada.page.keyboard.press('Escape');
-  await ada.page.getByRole('dialog').getByRole('button', { name: t.words.close }).click();
+  await ada.page.getByRole('dialog').getByRole('button', { name: t.common.close }).click();
   await phone.join('Ben');
   await expect.poll(() => phone.app.messages('final')).toEqual(['Good morning']);
 
@@ -136,7 +136,7 @@ test('an old browser is told so, and a share waits in the draft or the import un
   await phone.app.saveScreenshots('phone-share-export');
   await phone.tap(group);
   await button(t.importing.share).waitFor();
-  await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.words.close }));
+  await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.common.close }));
 
   await phone.share(origin, { url: 'https://lake.invalid/' }, 'build/icons/64x64.png');
   await group.waitFor();

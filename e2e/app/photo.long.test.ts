@@ -35,7 +35,7 @@ test('Ada pastes a picture; Ben sees it, removes his copy, downloads it again an
 
   const takeOff = async ({ page }: AppDriver): Promise<void> => {
     await clickHoverButton(page.getByRole('article').first(), t.message.moreActions);
-    await page.getByRole('menuitem', { name: t.words.more }).click();
+    await page.getByRole('menuitem', { name: t.common.more }).click();
     await page.getByRole('menuitem', { name: t.files.free }).click();
   };
   await takeOff(ben);

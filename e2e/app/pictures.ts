@@ -125,7 +125,7 @@ async function follow(app: AppDriver, name: string, invitation: string): Promise
 /** Opens this form of the start card and fills in the common fields, accepting only peers on this machine. */
 async function showCard(app: AppDriver, name: string, way: string): Promise<void> {
   const { page } = app;
-  const more = page.getByRole('button', { name: t.words.newGroup });
+  const more = page.getByRole('button', { name: t.common.newGroup });
   if (await more.isVisible()) await more.click();
   await app.openStartForm(way, t.start.name);
   await page.getByLabel(t.start.name).fill(name);

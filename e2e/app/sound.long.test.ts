@@ -122,7 +122,7 @@ test("a voice message can be a reply, and an unsent one stays in its group's dra
   expect(await files.count()).toBe(0);
   await startRecording(ada);
   await untilRecorded(ada, 1);
-  await ada.page.getByRole('button', { name: t.words.newGroup }).click();
+  await ada.page.getByRole('button', { name: t.common.newGroup }).click();
   await recording.waitFor({ state: 'detached' });
   await ada.group('Lake').click();
   await files.getByRole('button', { name: t.sound.play }).waitFor();
@@ -280,7 +280,7 @@ test('two videos in one conversation play one at a time, and are seekable', asyn
   // A video that is not yet downloaded plays as soon as it arrives.
   const row = ben.conversation.getByRole('article').filter({ hasText: 'At the lake' });
   await clickHoverButton(row, t.message.moreActions);
-  await ben.page.getByRole('menuitem', { name: t.words.more }).click();
+  await ben.page.getByRole('menuitem', { name: t.common.more }).click();
   await ben.page.getByRole('menuitem', { name: t.files.free }).click();
   await waves.locator('video').waitFor({ state: 'detached' });
   await waves.getByRole('button', { name: t.sound.play }).click();

@@ -44,7 +44,7 @@ async function errorAt(field: Locator): Promise<string> {
 
 /** Opens the start card from within a group. */
 async function startAnother(app: AppDriver): Promise<void> {
-  await app.page.getByRole('button', { name: t.words.newGroup, exact: true }).click();
+  await app.page.getByRole('button', { name: t.common.newGroup, exact: true }).click();
 }
 
 test('an error appears at the field that causes it', async () => {
@@ -98,7 +98,7 @@ test('an unresponsive seed is named, and joined automatically once it is up', as
   expect(await app.cancelClose()).toBe(t.joining.closing.message);
 
   // Going back preserves the form's input.
-  await app.page.getByRole('button', { name: t.words.cancel }).click();
+  await app.page.getByRole('button', { name: t.common.cancel }).click();
   await app.page.getByRole('heading', { name: t.start.address.title }).waitFor();
   expect(await app.page.getByLabel(t.start.memberAddress, { exact: true }).inputValue()).toBe(
     nobody,
@@ -106,7 +106,7 @@ test('an unresponsive seed is named, and joined automatically once it is up', as
   expect(await app.page.getByLabel(t.start.name).inputValue()).toBe('Ben');
 
   await app.page.getByRole('button', { name: t.start.address.button, exact: true }).click();
-  await app.page.getByRole('button', { name: t.words.cancel }).waitFor();
+  await app.page.getByRole('button', { name: t.common.cancel }).waitFor();
   await startGroupAt(port, 1);
   await app.untilOpen();
   await settled([app], { leader: 2, connected: 2 });

@@ -46,11 +46,11 @@ test('at 360 px in German, every target has 44 px, and axe finds nothing', async
 
 test('the back gesture closes one layer at a time, and then leads to the groups', async () => {
   await phone.show('short');
-  await tap(t.words.more);
+  await tap(t.common.more);
   await goBack(2);
   await isShown('menu').toBe(false);
 
-  await tap(t.words.search);
+  await tap(t.common.search);
   await goBack(2);
   await isShown('search').toBe(false);
 
@@ -61,7 +61,7 @@ test('the back gesture closes one layer at a time, and then leads to the groups'
   await phone.touch('touchEnd');
   await depth().toBe(1);
 
-  await tap(t.words.more);
+  await tap(t.common.more);
   await tap(t.people.title, 'menuitem');
   await tap(t.people.compare);
   await goBack(3);

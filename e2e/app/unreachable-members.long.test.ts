@@ -39,7 +39,7 @@ test('a joining user is warned of another group at the invite address, and joins
   await bill.page.getByRole('heading', { name: t.joining.tooFar.title }).waitFor();
   await bill.saveScreenshots('apart-strangers');
   await neighbour.quit();
-  await bill.page.getByText(t.words.details).click();
+  await bill.page.getByText(t.common.details).click();
   await bill.page.getByText(t.errors.deadEnds.silent(`127.0.0.1:${port}`)).waitFor();
   await bill.saveScreenshots('apart-nobody');
 

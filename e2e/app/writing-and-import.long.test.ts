@@ -75,9 +75,9 @@ async function importFile(
 }
 
 async function openImport(app: AppDriver): Promise<void> {
-  await button(app, t.words.more).first().click();
+  await button(app, t.common.more).first().click();
   if ((await app.page.locator(':root[data-touch]').count()) > 0)
-    await app.page.getByRole('menuitem', { name: t.words.more, exact: true }).click();
+    await app.page.getByRole('menuitem', { name: t.common.more, exact: true }).click();
   await app.page.getByRole('menuitem', { name: t.commands.import }).click();
   await button(app, t.importing.choose).waitFor();
 }
@@ -178,7 +178,7 @@ test('100,000 messages from an iPhone become one file, which the phone reads and
     .poll(() => ben.page.locator('[aria-current=true] mark').allTextContents())
     .toEqual(['canoe', '9999']);
   await photograph(ben, 'phone-archive');
-  await phone.tap(button(ben, t.words.close));
+  await phone.tap(button(ben, t.common.close));
 
   await button(ada, t.archive.read).click();
   const list = ada.page.getByRole('region', { name: t.archive.messages });

@@ -90,7 +90,7 @@ export async function sourceOfLog({
   const shown = people.applyPending(pending(people.admins));
   const { groupName, info, names, topics } = people;
   const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
-  const title = groupName === '' ? t.words.newGroup : groupName;
+  const title = groupName === '' ? t.common.newGroup : groupName;
   return {
     source: withPending(
       { ...log, title, info, pictures, names, topics, places: view.places },

@@ -14,7 +14,7 @@ const BIDI_OVERRIDES = /[\u202a-\u202e]/gu;
 type Names = ReadonlyMap<PersonKey, string>;
 
 export function exportedName(names: Names, key: PersonKey): string {
-  return names.get(key) ?? t.words.somebody;
+  return names.get(key) ?? t.common.somebody;
 }
 
 /** The attachment's kind, name and size; empty if there is none. Its content is not exported. */

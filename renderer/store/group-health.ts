@@ -74,7 +74,7 @@ function describeLoneChat(
   if (partner === null) {
     const [{ empty, label }, name] = [t.direct, sanitizeLine(status.direct.to)];
     const isOwn = status.direct.founder === selfOf(status);
-    return isOwn ? { label, headline: empty.title(name), detail: empty.words } : null;
+    return isOwn ? { label, headline: empty.title(name), detail: empty.body } : null;
   }
   const { detail, headline, label } = t.direct.left;
   return partner.departed === true
@@ -174,34 +174,34 @@ function catchingUp(progress: Progress): HealthCase {
 
 function synchronising(status: PeerStatus, label: string): HealthCase {
   const who = status.leader;
-  const words = t.situation.synchronising;
+  const texts = t.situation.synchronising;
   const headline =
     who === null
-      ? words.somebody
+      ? texts.somebody
       : who === status.id
-        ? words.you
-        : words.other(nameOf(status, who));
+        ? texts.you
+        : texts.other(nameOf(status, who));
   return {
     kind: 'synchronising',
     tone: 'busy',
     label,
     headline,
-    detail: words.detail,
+    detail: texts.detail,
   };
 }
 
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
   const isOnlyMember = others.length === 0;
   const { id, leader } = status;
-  const words = t.situation.established;
-  const whoLeads = leader === null ? words.nobody : words.other(nameOf(status, leader));
-  const order = leader === id ? words.you : whoLeads;
+  const texts = t.situation.established;
+  const whoLeads = leader === null ? texts.nobody : texts.other(nameOf(status, leader));
+  const order = leader === id ? texts.you : whoLeads;
   return {
     kind: 'established',
     tone: 'calm',
     label,
     headline: label,
-    detail: isOnlyMember ? words.onlyYou : order,
+    detail: isOnlyMember ? texts.onlyYou : order,
     displayDelayMs: 0,
   };
 }

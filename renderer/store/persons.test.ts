@@ -79,7 +79,7 @@ test('copies and votes are those of devices', () => {
   ).toEqual([bensPhone, annsPhone]);
   expect(ownerNamesOf(now, [ben, annsPhone, bensPhone])).toEqual([
     t.people.withDevices('Ben', 2),
-    t.words.you,
+    t.common.you,
   ]);
   expect([ann, ben].map((key) => deviceName(now, key))).toEqual([
     t.people.ownDevice,

@@ -24,7 +24,7 @@ export function describeLeader(status: PeerStatus): string {
   const { id, leader } = status;
   if (leader === null) return t.hood.nobody;
   if (leader !== id) return describePeer(status, leader);
-  return hasTypedIds(status) ? t.hood.youAre(id) : t.words.you;
+  return hasTypedIds(status) ? t.hood.youAre(id) : t.common.you;
 }
 
 /** “Follower · Ben leads”. Only the role if this peer leads or there is no leader. */

@@ -42,7 +42,7 @@ export function nameOf(status: PeerStatus | null, id: PeerId): string {
  */
 export function authorName(status: PeerStatus | null, key: PersonKey): string {
   const isNew = status !== null && key !== '';
-  return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.words.somebody);
+  return knownAuthorName(status, key) ?? (isNew ? t.people.newcomer : t.common.somebody);
 }
 
 /** An author's display name, or null if it is unknown. */

@@ -254,10 +254,10 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'list-result': () => over({ kind: 'list-result', message: 'm2' }, showing(pollRows())),
   topic: () => over({ kind: 'topic' }),
   'rename-topic': () => over({ kind: 'rename-topic', topic: '00'.repeat(8) }, sceneOf('topics')),
-  details: () => fromMenu('m4', t.words.details),
+  details: () => fromMenu('m4', t.common.details),
   deletion: () => fromMenu('m2', t.message.delete),
   hiding: () => fromMenu('m4', t.message.hide),
-  'last-copy': () => fromMenu('m2', t.words.more, t.files.free),
+  'last-copy': () => fromMenu('m2', t.common.more, t.files.free),
   removal: () => ({ ...sceneOf('dialog-person'), clicks: { names: [t.person.remove] } }),
   'invite-enter-site': () => ({
     ...sceneOf('dialog-invite-elsewhere'),
@@ -302,32 +302,35 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       { topics: TOPICS },
     ),
   'touch-groups': () => ({ ...sceneOf('groups'), clicks: { names: [t.groups.title] } }),
-  'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.words.more] } }),
+  'touch-group-menu': () => ({ ...talk(14), clicks: { names: [t.common.more] } }),
   'touch-submenu': () => ({
     ...sceneOf('topics'),
     clicks: { menuOf: 'm2', names: [t.topics.move] },
   }),
   'touch-people': () => ({
     ...sceneOf('belonging'),
-    clicks: { names: [t.words.more, t.people.title] },
+    clicks: { names: [t.common.more, t.people.title] },
   }),
   'touch-learner': () => {
     const members = status().members.map((one) =>
       one.id === 1 ? { ...one, voter: false, learner: true as const } : one,
     );
     const learning = status({ members, voters: [2, 3], lists: [[2, 3]] });
-    return { ...talk(14, { status: learning }), clicks: { names: [t.words.more, t.people.title] } };
+    return {
+      ...talk(14, { status: learning }),
+      clicks: { names: [t.common.more, t.people.title] },
+    };
   },
   'touch-hood': () => ({
     ...talk(14),
     app: appView({ settings: { ...appView().settings, protocol: true } }),
-    clicks: { names: [t.words.more, t.people.title, t.hood.title] },
+    clicks: { names: [t.common.more, t.people.title, t.hood.title] },
   }),
   'touch-attach': () => ({ ...talk(14), clicks: { names: [t.touch.attach] } }),
-  'touch-search': () => ({ ...talk(14), clicks: { names: [t.words.search] } }),
-  'touch-calendar': () => ({ ...talk(14), clicks: { names: [t.words.search, t.search.toDay] } }),
+  'touch-search': () => ({ ...talk(14), clicks: { names: [t.common.search] } }),
+  'touch-calendar': () => ({ ...talk(14), clicks: { names: [t.common.search, t.search.toDay] } }),
   'touch-reply': () => fromMenu('m2', t.message.reply),
-  'touch-selection': () => fromMenu('m2', t.words.more, t.message.choose),
+  'touch-selection': () => fromMenu('m2', t.common.more, t.message.choose),
   'touch-emoji': () => fromMenu('m2', t.emoji.all),
   'message-menu': () => fromMenu('m2'),
   'first-day': () => {

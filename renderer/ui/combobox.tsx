@@ -132,7 +132,7 @@ function OptionLine(props: {
       onChoose={() => props.onChoose(item)}
     >
       <OptionIcon item={item} />
-      <bdi className="offer-words">{item.words}</bdi>
+      <bdi className="offer-words">{item.label}</bdi>
       {item.kind === 'group' && item.unread > 0 && (
         <span className="offer-more">{t.groups.unread(item.unread)}</span>
       )}

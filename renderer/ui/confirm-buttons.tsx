@@ -14,7 +14,7 @@ export function ConfirmButtons(props: {
   readonly onCancel?: () => void;
   readonly onClose: () => void;
 }) {
-  const { cancelLabel = t.words.cancel, isDestructive = false, onClose } = props;
+  const { cancelLabel = t.common.cancel, isDestructive = false, onClose } = props;
   const [error, setError] = useState<string | null>(null);
   async function confirm(): Promise<void> {
     const request = props.onConfirm();

@@ -38,7 +38,7 @@ export function Dialog(props: {
         <header className={isPlain ? 'sr-only' : 'dialog-head'}>
           <h2 id={title}>{props.title}</h2>
           {!isPlain && (
-            <IconButton Icon={X} label={t.words.close} title={undefined} onClick={onClose} />
+            <IconButton Icon={X} label={t.common.close} title={undefined} onClick={onClose} />
           )}
         </header>
         {children}

@@ -42,7 +42,7 @@ function NotLoaded() {
   const reload = use(Reload);
   return (
     <>
-      <p role="alert">{t.cards.notLoaded.words}</p>
+      <p role="alert">{t.cards.notLoaded.body}</p>
       <div className="dialog-actions">
         <button type="button" className="button button-primary" onClick={reload}>
           {t.cards.notLoaded.again}

@@ -3,7 +3,7 @@ import { useId } from 'react';
 import './toggle.css';
 
 export function ToggleField(props: {
-  readonly words: string;
+  readonly label: string;
   readonly hint?: string;
   /** Makes this a radio button in the group of this name. */
   readonly oneOf?: string;
@@ -24,7 +24,7 @@ export function ToggleField(props: {
         aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         onChange={(event) => props.onChange(event.target.checked)}
       />
-      <label htmlFor={id}>{props.words}</label>
+      <label htmlFor={id}>{props.label}</label>
       {hint !== undefined && (
         <p className="field-hint" id={`${id}-hint`}>
           {hint}

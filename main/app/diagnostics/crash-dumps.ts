@@ -33,11 +33,11 @@ export function deleteOldDumps(folder: string, now: number): void {
 
 /** Tells the user which files to send with a bug report, and opens their folder. */
 export async function showBugReportDialog(logs: string): Promise<void> {
-  const { question, show, words } = t.failures.report;
+  const { question, show, body } = t.failures.report;
   const { response } = await dialog.showMessageBox({
     message: question,
-    detail: words,
-    buttons: [t.words.cancel, show],
+    detail: body,
+    buttons: [t.common.cancel, show],
     defaultId: 1,
     cancelId: 0,
   });

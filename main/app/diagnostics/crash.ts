@@ -17,12 +17,12 @@ export function exitOnUncaughtErrors(log: () => Logger, logFile: () => string | 
     // Later exceptions are ignored while the dialog is open.
     if (ending) return;
     ending = true;
-    const words = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    log().error('bug', { reason: words });
+    const body = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    log().error('bug', { reason: body });
     try {
       const file = logFile();
-      const { log, title, words } = t.failures.bug;
-      dialog.showErrorBox(title, file === null ? words : `${words}\n\n${log(file)}`);
+      const { log, title, body } = t.failures.bug;
+      dialog.showErrorBox(title, file === null ? body : `${body}\n\n${log(file)}`);
     } finally {
       app.exit(BUG_EXIT_CODE);
     }

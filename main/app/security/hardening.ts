@@ -305,7 +305,7 @@ async function confirm({ agree, question, ...more }: Question): Promise<boolean>
       type: 'question',
       message: question,
       ...more,
-      buttons: [t.words.cancel, agree],
+      buttons: [t.common.cancel, agree],
       defaultId: 0,
       cancelId: 0,
     });

@@ -103,6 +103,6 @@ export function versionErrorText(error: PeerError): string {
 
 /** The text for an error that keeps a group from opening. */
 export function fatalErrorText(error: PeerError): string {
-  const { title, words } = groupEndingText(error);
-  return `${title}. ${words}`;
+  const { title, body } = groupEndingText(error);
+  return `${title}. ${body}`;
 }

@@ -172,5 +172,5 @@ function notificationFieldsOf(
 ): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {
   const { ref, title } = stored;
   const notificationLevel = notificationLevelAt(stored, wallNow());
-  return { group: ref, title: title === '' ? t.words.newGroup : title, notificationLevel };
+  return { group: ref, title: title === '' ? t.common.newGroup : title, notificationLevel };
 }

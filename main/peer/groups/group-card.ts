@@ -55,7 +55,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   return {
     ref,
     group: stored?.group ?? inviteGroupId(invite) ?? '',
-    name: title === '' ? t.words.newGroup : title,
+    name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,

@@ -154,7 +154,7 @@ export class Notifier {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
-    const body = t.nearby.wantsIn(previews ? name : t.words.somebody, sanitizeLine(title));
+    const body = t.nearby.wantsIn(previews ? name : t.common.somebody, sanitizeLine(title));
     this.#shown.delete(group);
     show({ title, body, group, message: null, isSummary: false });
   }
@@ -164,7 +164,7 @@ export class Notifier {
     const { isFocused, settings, show } = this.#options;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
-    const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.words.somebody);
+    const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.common.somebody);
     this.#shown.delete(group);
     show({ title: 'Lockstep', body, group, message: null, isSummary: false });
   }

@@ -33,7 +33,7 @@ export type Completion =
        */
       readonly isMeant: boolean;
     }
-  | { readonly kind: 'command'; readonly command: UiCommand; readonly words: string };
+  | { readonly kind: 'command'; readonly command: UiCommand; readonly label: string };
 
 /** An emoji with all its names, the shortcode first. */
 export interface NamedEmoji {

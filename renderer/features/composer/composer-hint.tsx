@@ -8,7 +8,7 @@ export function ComposerHint(props: {
   readonly Icon: LucideIcon;
   readonly onClose: () => void;
   /** A button beside the text. */
-  readonly action?: { readonly words: string; readonly run: () => void } | undefined;
+  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
   readonly children: ReactNode;
 }) {
   const { action, Icon } = props;
@@ -18,7 +18,7 @@ export function ComposerHint(props: {
       <p>{props.children}</p>
       {action !== undefined && (
         <button type="button" className="quiet-button composer-hint-action" onClick={action.run}>
-          {action.words}
+          {action.label}
         </button>
       )}
       <DismissButton onClick={props.onClose} />

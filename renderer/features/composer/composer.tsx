@@ -341,7 +341,7 @@ function CompletionWords({ of }: { readonly of: Completion }) {
       const [chord] = shortcutsOf(of.command);
       return (
         <>
-          <bdi>{of.words}</bdi>
+          <bdi>{of.label}</bdi>
           {chord !== undefined && <Keys chord={chord} />}
         </>
       );

@@ -29,11 +29,11 @@ export function CreateMenu() {
 
 export function CreateMenuItems() {
   const { run } = useActions();
-  const words = useIsTouch() ? t.touch.creates : t.commands;
+  const texts = useIsTouch() ? t.touch.creates : t.commands;
   return (
     <>
       {ITEMS.map(([command, Icon]) => (
-        <MenuItem key={command} Icon={Icon} label={words[command]} onClick={() => run(command)} />
+        <MenuItem key={command} Icon={Icon} label={texts[command]} onClick={() => run(command)} />
       ))}
     </>
   );

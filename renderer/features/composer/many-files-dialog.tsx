@@ -15,7 +15,7 @@ export function ManyFilesDialog(props: {
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   return (
     <Dialog title={t.files.many.title(files.length)} onClose={onClose}>
-      <p>{t.files.many.words(bytes)}</p>
+      <p>{t.files.many.body(bytes)}</p>
       <ConfirmButtons
         label={t.files.many.add}
         onConfirm={() => attachFiles(files, to, true)}

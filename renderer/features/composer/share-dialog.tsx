@@ -53,7 +53,7 @@ export function ShareDialog({ files, onClose, text }: Props) {
         {what}
       </p>
       {exported !== undefined && (
-        <ToggleField words={t.sharing.imports} checked={imports} onChange={setImports} />
+        <ToggleField label={t.sharing.imports} checked={imports} onChange={setImports} />
       )}
       <p>{groups.length === 0 ? t.sharing.noGroup : t.sharing.notYet}</p>
       <div className="share-groups">

@@ -28,15 +28,15 @@ export function EmptyConversation(props: {
     return (
       <div className="list-empty">
         <h2>{t.direct.empty.title(partner)}</h2>
-        <p>{t.direct.empty.words}</p>
+        <p>{t.direct.empty.body}</p>
       </div>
     );
   }
-  const words = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
+  const texts = hasOthers ? t.conversation.empty : t.conversation.emptyAlone;
   return (
     <div className="list-empty">
-      <h2>{words.title}</h2>
-      <p>{words.words}</p>
+      <h2>{texts.title}</h2>
+      <p>{texts.body}</p>
       <button
         type="button"
         className={hasOthers ? 'button' : 'button button-primary'}

@@ -37,17 +37,17 @@ export function SelectionBar() {
       <div className="choice-bar">
         <IconButton
           Icon={X}
-          label={t.words.cancel}
+          label={t.common.cancel}
           title={t.composer.cancelHint}
           onClick={endSelection}
         />
         <p role="status">{t.choice.chosen(chosen.length)}</p>
-        <Act words={t.words.copy} isPossible={!isNone} onClick={() => void copy()}>
+        <Act label={t.common.copy} isPossible={!isNone} onClick={() => void copy()}>
           <Copy size={16} aria-hidden />
         </Act>
         {otherGroups(state).length > 0 && (
           <Act
-            words={t.message.forward}
+            label={t.message.forward}
             isPossible={!isNone}
             onClick={() => openDialog(forwardOf(chosen, status))}
           >
@@ -55,7 +55,7 @@ export function SelectionBar() {
           </Act>
         )}
         <Act
-          words={t.message.delete}
+          label={t.message.delete}
           isPossible={canDelete}
           hint={isNone || canDelete ? undefined : t.choice.onlyOwn}
           onClick={() => setDeleting(true)}
@@ -75,7 +75,7 @@ export function SelectionBar() {
 }
 
 function Act(props: {
-  readonly words: string;
+  readonly label: string;
   /** Why the action is disabled, if that is not obvious. */
   readonly hint?: string | undefined;
   readonly isPossible: boolean;
@@ -83,17 +83,17 @@ function Act(props: {
   /** The icon, shown without the label in a narrow window. */
   readonly children: ReactNode;
 }) {
-  const { children, hint, isPossible, onClick, words } = props;
+  const { children, hint, isPossible, onClick, label } = props;
   return (
     <button
       type="button"
       className="button"
-      title={hint ?? words}
+      title={hint ?? label}
       disabled={!isPossible}
       onClick={onClick}
     >
       {children}
-      <span className="choice-words">{words}</span>
+      <span className="choice-words">{label}</span>
     </button>
   );
 }

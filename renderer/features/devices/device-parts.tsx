@@ -13,17 +13,17 @@ export function deviceName({ name }: Pick<DeviceView, 'name'>): string {
 /** One line below a device's name. An unknown device is identified by its groups. */
 export function deviceFacts(device: DeviceView): string {
   const { awaited, groups, isOnline, isSelf, kind, linkedAt } = device;
-  const words = t.devices;
+  const texts = t.devices;
   const where =
     kind === null
-      ? words.onlyIn(groups.map(({ name }) => sanitizeLine(name)))
-      : words.inGroups(groups.length);
+      ? texts.onlyIn(groups.map(({ name }) => sanitizeLine(name)))
+      : texts.inGroups(groups.length);
   const facts = [
-    kind !== null && words.kinds[kind],
-    !isSelf && isOnline && words.online,
-    !isSelf && linkedAt !== null && words.linkedOn(formatSince(linkedAt, Date.now())),
+    kind !== null && texts.kinds[kind],
+    !isSelf && isOnline && texts.online,
+    !isSelf && linkedAt !== null && texts.linkedOn(formatSince(linkedAt, Date.now())),
     groups.length > 0 && where,
-    awaited > 0 && words.awaited(awaited),
+    awaited > 0 && texts.awaited(awaited),
   ];
   return facts.filter((fact) => fact !== false).join(' · ');
 }

@@ -30,7 +30,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
   const [field, setField] = useState<HTMLInputElement | null>(null);
   // Runs after the dialog has focused its button.
   useEffect(() => field?.focus(), [field]);
-  const words = t.devices.request;
+  const texts = t.devices.request;
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
     const opened = await openDeviceLink({ link });
@@ -38,11 +38,11 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
     else setProblem(opened.error.message);
   }
   return (
-    <Dialog title={words.door} onClose={onClose}>
-      <p>{words.where}</p>
+    <Dialog title={texts.door} onClose={onClose}>
+      <p>{texts.where}</p>
       <form className="dialog-form" onSubmit={(event) => void submit(event)}>
         <Field
-          label={words.link}
+          label={texts.link}
           value={link}
           error={problem}
           inputRef={setField}
@@ -56,7 +56,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
             {t.recovery.restore.door}
           </button>
           <button type="submit" className="button button-primary" disabled={link.trim() === ''}>
-            {words.next}
+            {texts.next}
           </button>
         </div>
       </form>
@@ -70,7 +70,7 @@ interface StepProps {
 }
 
 function Step({ onEnd, request }: StepProps) {
-  const words = t.devices.request;
+  const texts = t.devices.request;
   const end = (label: string) => (
     <div className="dialog-actions">
       <button type="button" className="button" onClick={onEnd}>
@@ -84,14 +84,14 @@ function Step({ onEnd, request }: StepProps) {
     case 'waiting':
       return (
         <>
-          <Progress words={request.number === null ? words.connecting : words.confirm} />
+          <Progress words={request.number === null ? texts.connecting : texts.confirm} />
           {request.number !== null && <LinkNumber number={request.number} />}
           {request.isSilent && (
             <p className="dialog-note" role="alert">
-              {words.silent}
+              {texts.silent}
             </p>
           )}
-          {end(t.words.cancel)}
+          {end(t.common.cancel)}
         </>
       );
     case 'sharing':
@@ -100,7 +100,7 @@ function Step({ onEnd, request }: StepProps) {
       return (
         <>
           <p role="alert">{request.message}</p>
-          {end(t.words.close)}
+          {end(t.common.close)}
         </>
       );
     default:
@@ -113,18 +113,18 @@ function Question(props: { readonly usesInternet: boolean; readonly onEnd: () =>
   const { acceptDeviceLink } = useActions();
   const proposed = useChat(({ app }) => app.devices?.list[0]?.name ?? '');
   const [name, setName] = useState(proposed);
-  const words = t.devices.request;
+  const texts = t.devices.request;
   return (
     <>
-      <p className="dialog-note">{words.warning}</p>
+      <p className="dialog-note">{texts.warning}</p>
       <Field label={t.devices.name} hint={t.devices.nameHint} value={name} onChange={setName} />
-      {props.usesInternet && <p className="field-hint">{words.internet}</p>}
+      {props.usesInternet && <p className="field-hint">{texts.internet}</p>}
       <div className="dialog-actions">
         <button type="button" className="button" onClick={props.onEnd}>
-          {words.no}
+          {texts.no}
         </button>
         <button type="button" className="button" onClick={() => void acceptDeviceLink({ name })}>
-          {words.yes}
+          {texts.yes}
         </button>
       </div>
     </>
@@ -134,17 +134,17 @@ function Question(props: { readonly usesInternet: boolean; readonly onEnd: () =>
 function Sharing({ onEnd }: { readonly onEnd: () => void }) {
   const { shareGroups } = useActions();
   const withheld = useChat(({ app }) => app.devices?.withheld);
-  const words = t.devices.request;
+  const texts = t.devices.request;
   return (
     <>
-      <p>{words.share((withheld ?? []).map(sanitizeLine))}</p>
-      <p className="field-hint">{words.shareHint}</p>
+      <p>{texts.share((withheld ?? []).map(sanitizeLine))}</p>
+      <p className="field-hint">{texts.shareHint}</p>
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onEnd}>
-          {words.shareNo}
+          {texts.shareNo}
         </button>
         <button type="button" className="button" onClick={() => void shareGroups()}>
-          {words.shareYes}
+          {texts.shareYes}
         </button>
       </div>
     </>

@@ -58,7 +58,7 @@ function Predecessors({
 
 function Step({ devices, offer, onRetire }: OfferProps) {
   const { confirmDevice, endDeviceLink, offerPairingLink } = useActions();
-  const words = t.devices.offer;
+  const texts = t.devices.offer;
   const end = (label: string) => (
     <button type="button" className="button" onClick={() => void endDeviceLink()}>
       {label}
@@ -66,12 +66,12 @@ function Step({ devices, offer, onRetire }: OfferProps) {
   );
   switch (offer.kind) {
     case 'preparing':
-      return <Progress words={words.preparing} />;
+      return <Progress words={texts.preparing} />;
     case 'waiting':
       return (
         <>
           <Waiting devices={devices} offer={offer} />
-          <div className="dialog-actions">{end(t.words.cancel)}</div>
+          <div className="dialog-actions">{end(t.common.cancel)}</div>
         </>
       );
     case 'asking': {
@@ -79,30 +79,30 @@ function Step({ devices, offer, onRetire }: OfferProps) {
       const { number } = offer;
       return (
         <>
-          <p role="alert">{words.compare(deviceName(offer))}</p>
+          <p role="alert">{texts.compare(deviceName(offer))}</p>
           <LinkNumber number={number} />
           <div className="dialog-actions">
-            {end(words.no)}
+            {end(texts.no)}
             <button
               type="button"
               className="button button-soft"
               onClick={() => void confirmDevice({ number })}
             >
-              {words.yes}
+              {texts.yes}
             </button>
           </div>
         </>
       );
     }
     case 'sending':
-      return <Progress words={words.sending(deviceName(offer))} />;
+      return <Progress words={texts.sending(deviceName(offer))} />;
     case 'linked':
       return (
         <>
-          <p role="status">{words.linked(deviceName(offer))}</p>
+          <p role="status">{texts.linked(deviceName(offer))}</p>
           <LeftOutGroups groups={devices.leftOut} />
           <Predecessors list={devices.list} onRetire={onRetire} />
-          <div className="dialog-actions">{end(words.done)}</div>
+          <div className="dialog-actions">{end(texts.done)}</div>
         </>
       );
     case 'failed':
@@ -110,13 +110,13 @@ function Step({ devices, offer, onRetire }: OfferProps) {
         <>
           <p role="alert">{offer.message}</p>
           <div className="dialog-actions">
-            {end(t.words.cancel)}
+            {end(t.common.cancel)}
             <button
               type="button"
               className="button button-primary"
               onClick={() => void offerPairingLink({ route: offer.route })}
             >
-              {words.again}
+              {texts.again}
             </button>
           </div>
         </>
@@ -131,7 +131,7 @@ function Waiting(props: {
   readonly offer: Extract<LinkOfferView, { kind: 'waiting' }>;
 }) {
   const { devices, offer } = props;
-  const words = t.devices.offer;
+  const texts = t.devices.offer;
   return (
     <>
       {offer.route === 'computer' ? (
@@ -139,8 +139,8 @@ function Waiting(props: {
       ) : (
         <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
       )}
-      <p>{words.terms(formatTime(offer.until))}</p>
-      <p className="field-hint">{words.olderApps}</p>
+      <p>{texts.terms(formatTime(offer.until))}</p>
+      <p className="field-hint">{texts.olderApps}</p>
       {devices.withheld.length > 0 && (
         <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
       )}
@@ -152,13 +152,13 @@ function Waiting(props: {
 function LinkToCopy({ link }: { readonly link: string }) {
   const { copyText } = useActions();
   const [isCopied, setCopied] = useState(false);
-  const words = t.devices.offer;
+  const texts = t.devices.offer;
   return (
     <>
-      <p>{words.paste}</p>
+      <p>{texts.paste}</p>
       <input
         className="field-input mono"
-        aria-label={words.link}
+        aria-label={texts.link}
         readOnly
         value={link}
         onFocus={({ target }) => target.select()}
@@ -168,7 +168,7 @@ function LinkToCopy({ link }: { readonly link: string }) {
         className="button button-primary"
         onClick={() => void copyText({ text: link }).then(setCopied)}
       >
-        {isCopied ? t.words.copied : words.copy}
+        {isCopied ? t.common.copied : texts.copy}
       </button>
     </>
   );
@@ -180,7 +180,7 @@ function PhoneCode(props: {
   readonly routes: DevicesView['routes'];
 }) {
   const { offerPairingLink } = useActions();
-  const words = t.devices.offer;
+  const texts = t.devices.offer;
   const choices = props.routes.filter((route) => route !== 'computer');
   return (
     <>
@@ -190,7 +190,7 @@ function PhoneCode(props: {
             <ToggleField
               key={route}
               oneOf="route"
-              words={words.routes[route]}
+              label={texts.routes[route]}
               checked={route === props.route}
               onChange={() => void offerPairingLink({ route })}
             />
@@ -198,10 +198,10 @@ function PhoneCode(props: {
         </div>
       )}
       <div className="device-code">
-        <QrCode text={props.link} label={words.code} />
+        <QrCode text={props.link} label={texts.code} />
       </div>
-      <p>{words.scan[props.route]}</p>
-      {props.route === 'wifi' && <p className="field-hint">{words.trust}</p>}
+      <p>{texts.scan[props.route]}</p>
+      {props.route === 'wifi' && <p className="field-hint">{texts.trust}</p>}
     </>
   );
 }

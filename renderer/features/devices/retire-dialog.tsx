@@ -18,7 +18,7 @@ export function RetireDialog(props: {
   const { all, device, onClose } = props;
   const { retireDevices } = useActions();
   const [ticks, setTicks] = useState<Readonly<Record<DeviceId, boolean>>>({});
-  const words = t.devices.retire;
+  const texts = t.devices.retire;
   const suspects = all.filter(
     ({ id, isSelf, isVouched }) =>
       device.descendants.includes(id) || !(isVouched || isSelf || id === device.id),
@@ -27,23 +27,23 @@ export function RetireDialog(props: {
   const ids = [device, ...suspects.filter(isTicked)].map(({ id }) => id);
 
   return (
-    <Dialog title={words.title(deviceName(device))} onClose={onClose}>
+    <Dialog title={texts.title(deviceName(device))} onClose={onClose}>
       <p>
-        {words.words} {device.openInvites > 0 && words.invites(device.openInvites)}
+        {texts.body} {device.openInvites > 0 && texts.invites(device.openInvites)}
       </p>
-      {suspects.length > 0 && <p>{words.suspects}</p>}
+      {suspects.length > 0 && <p>{texts.suspects}</p>}
       {suspects.map((each) => (
         <ToggleField
           key={each.id}
-          words={deviceName(each)}
+          label={deviceName(each)}
           hint={deviceFacts(each)}
           checked={isTicked(each)}
           onChange={(isOn) => setTicks({ ...ticks, [each.id]: isOn })}
         />
       ))}
       <ConfirmButtons
-        label={words.confirm}
-        cancelLabel={words.keep}
+        label={texts.confirm}
+        cancelLabel={texts.keep}
         isDestructive
         onConfirm={() => retireDevices({ ids })}
         onClose={onClose}
@@ -54,12 +54,12 @@ export function RetireDialog(props: {
 
 export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
   const { retireSelf } = useActions();
-  const words = t.devices.move;
+  const texts = t.devices.move;
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.words}</p>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.body}</p>
       <ConfirmButtons
-        label={words.confirm}
+        label={texts.confirm}
         cancelLabel={t.devices.retire.keep}
         isDestructive
         onConfirm={() => retireSelf({ isOn: true }).then(ok)}

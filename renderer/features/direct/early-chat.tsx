@@ -46,7 +46,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
             <p className="header-words joining-state">{t.direct.label}</p>
           </div>
           {card && (
-            <MenuButton label={t.words.more} icon={<More size={18} aria-hidden />}>
+            <MenuButton label={t.common.more} icon={<More size={18} aria-hidden />}>
               <GroupMenuItems group={card} />
             </MenuButton>
           )}
@@ -58,7 +58,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
               {isEmpty && (
                 <div className="list-empty">
                   <h2>{t.direct.empty.title(name)}</h2>
-                  <p>{t.direct.empty.words}</p>
+                  <p>{t.direct.empty.body}</p>
                 </div>
               )}
               <EarlyMessages />

@@ -38,7 +38,7 @@ export function EmojiPicker(props: {
       <Picker.Search
         className="field-input"
         aria-label={t.emoji.search}
-        placeholder={t.words.search}
+        placeholder={t.common.search}
         // Detach from the composer's form, which Enter would submit.
         form=""
         defaultValue={query}

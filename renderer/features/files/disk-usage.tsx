@@ -11,13 +11,13 @@ export function DiskUsageSection(props: {
 }) {
   const { choose, settings } = props;
   const room = useFileRoom(settings.fileRoom);
-  const words = t.settings.files;
+  const texts = t.settings.files;
   return (
     <fieldset className="settings-part">
-      <legend className="section-title">{words.title}</legend>
+      <legend className="section-title">{texts.title}</legend>
       <div className="settings-choice">
         <Select
-          label={words.room}
+          label={texts.room}
           chosen={settings.fileRoom}
           choices={FILE_QUOTAS_GB}
           describe={(size) => t.files.size(size * 1e9)}
@@ -26,7 +26,7 @@ export function DiskUsageSection(props: {
       </div>
       {room !== null && (
         <p className="field-hint" role="status">
-          {room.isFull ? words.full(room.bytes) : words.taken(room.bytes)}
+          {room.isFull ? texts.full(room.bytes) : texts.taken(room.bytes)}
         </p>
       )}
     </fieldset>

@@ -30,13 +30,13 @@ export function RemoveLocalCopyItem(props: {
 export function LastCopyDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
   const { message, onClose } = props;
   const { evictFile } = useActions();
-  const words = t.files.last;
+  const texts = t.files.last;
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.words}</p>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.body}</p>
       <ConfirmButtons
-        label={words.remove}
-        cancelLabel={words.keep}
+        label={texts.remove}
+        cancelLabel={texts.keep}
         isDestructive
         onConfirm={() => void evictFile({ message: message.id, evenLast: true })}
         onClose={onClose}

@@ -96,7 +96,7 @@ function Cropper({
       {error !== null && <p role="alert">{error}</p>}
       <div className="dialog-actions">
         <button type="button" className="button" onClick={onClose}>
-          {t.words.cancel}
+          {t.common.cancel}
         </button>
         <button
           type="button"
@@ -104,7 +104,7 @@ function Cropper({
           disabled={isSaving}
           onClick={() => void save()}
         >
-          {t.words.save}
+          {t.common.save}
         </button>
       </div>
     </>

@@ -62,7 +62,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       </p>
       {mayEdit && isAdmin(status) && (
         <ToggleField
-          words={t.groupInfo.restrict}
+          label={t.groupInfo.restrict}
           checked={infoRestricted}
           onChange={(isOn) => void restrict(isOn)}
         />
@@ -173,7 +173,7 @@ function DescriptionForm(props: {
       <FieldError message={error} />
       <div className="dialog-actions">
         <button type="button" className="button" onClick={() => onChange(undefined)}>
-          {t.words.cancel}
+          {t.common.cancel}
         </button>
         <button
           type="button"
@@ -181,7 +181,7 @@ function DescriptionForm(props: {
           disabled={left < 0}
           onClick={() => void save()}
         >
-          {t.words.save}
+          {t.common.save}
         </button>
       </div>
     </div>

@@ -68,7 +68,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
           </button>
         ) : (
           <button type="button" className="button" onClick={onClose}>
-            {t.words.close}
+            {t.common.close}
           </button>
         )}
         <button

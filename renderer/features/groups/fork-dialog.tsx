@@ -13,11 +13,11 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const isRetired = useChat(needsRetiredVote);
   // A missing voter has returned.
   if (names === '' && !isStale && !isRetired) return null;
-  const words = isRetired ? t.recovery.lostVote.words : t.fork.words;
+  const body = isRetired ? t.recovery.lostVote.body : t.fork.body;
   const title = isRetired ? t.recovery.lostVote.title : t.fork.title(names);
   return (
     <Dialog title={isStale ? t.fork.oldCopyTitle : title} onClose={onClose}>
-      <p>{isStale ? t.fork.oldCopyWords : words}</p>
+      <p>{isStale ? t.fork.oldCopyWords : body}</p>
       <ConfirmButtons
         label={t.fork.goOn}
         isDestructive

@@ -48,7 +48,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   // As a screen of its own, the list needs a heading.
   const isScreen = useIsTouch() && over;
   const Title = isScreen ? 'h1' : 'strong';
-  const adding = useCapabilities().startsGroups ? t.words.newGroup : t.start.invite.title;
+  const adding = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
   function choose(ref: GroupCard['ref'] | null): void {

@@ -37,7 +37,7 @@ type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>
 
 export function GroupMenu({ group }: { readonly group: GroupCard }) {
   return (
-    <MenuButton label={t.words.more} icon={<Ellipsis size={18} aria-hidden />}>
+    <MenuButton label={t.common.more} icon={<Ellipsis size={18} aria-hidden />}>
       <GroupMenuItems group={group} />
     </MenuButton>
   );
@@ -63,7 +63,7 @@ export function GroupMenuItems(props: {
       </Menu.Group>
       <Menu.Group className="menu-group">
         {isShort ? (
-          <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+          <Submenu label={t.common.more} icon={<Ellipsis size={16} aria-hidden />}>
             <GroupItems group={group} />
           </Submenu>
         ) : (
@@ -142,11 +142,11 @@ function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly gro
   const general = useChat(({ app }) => app.settings.notifications);
   const missing = use(MissingNotificationPermission);
   if (missing !== null) {
-    const { action, words } = missing;
+    const { action, body } = missing;
     return (
       <Menu.Item className="menu-item" disabled={action === null} onClick={action?.run}>
         <BellOff size={16} aria-hidden />
-        {action?.words ?? words}
+        {action?.label ?? body}
       </Menu.Item>
     );
   }
@@ -225,16 +225,16 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
     ),
   );
   const usual = group.isDirect === true ? t.direct.leaving : t.leaving;
-  const words = isRemoved ? t.leaving.removed : usual;
+  const texts = isRemoved ? t.leaving.removed : usual;
   return (
-    <Dialog title={words.title(sanitizeLine(group.name))} onClose={onClose}>
-      <p>{company === 'none' ? t.leaving.last : words.words}</p>
+    <Dialog title={texts.title(sanitizeLine(group.name))} onClose={onClose}>
+      <p>{company === 'none' ? t.leaving.last : texts.body}</p>
       {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
       {company !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
       <ConfirmButtons
-        label={words.leave}
-        cancelLabel={words.stay}
+        label={texts.leave}
+        cancelLabel={texts.stay}
         isDestructive
         onConfirm={() => void leaveGroup({ group: group.ref })}
         onClose={onClose}

@@ -184,7 +184,7 @@ function ShareableInvite(props: {
       <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
-        {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle words={t.invite.stayOnline} />}
+        {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle label={t.invite.stayOnline} />}
       </div>
     </>
   );

@@ -46,7 +46,7 @@ export function InternetJoinToggle() {
   return (
     <div>
       <ToggleField
-        words={t.invite.anywhere}
+        label={t.invite.anywhere}
         hint={t.invite.anywhereHint}
         checked={asked ?? reachability !== 'off'}
         disabled={asked !== null}

@@ -93,7 +93,7 @@ function Asked(props: {
         className={asked.state === 'waiting' ? 'quiet-button' : 'button'}
         onClick={onEnd}
       >
-        {asked.state === 'waiting' ? t.words.cancel : t.words.close}
+        {asked.state === 'waiting' ? t.common.cancel : t.common.close}
       </button>
     </div>
   );
@@ -107,7 +107,7 @@ export function DiscoverableToggle() {
   const isShown = nearby.visible.some(({ group }) => group === selected);
   return (
     <ToggleField
-      words={t.nearby.visible}
+      label={t.nearby.visible}
       hint={settings.nearby ? t.nearby.visibleHint(title) : t.nearby.visibleOff}
       checked={isShown}
       disabled={!settings.nearby}
@@ -126,7 +126,7 @@ export function JoinRequestNotice() {
   const dialog = useTopDialog();
   if (asker === null) return null;
   const group = groups.find(({ ref }) => ref === asker.group)?.name ?? '';
-  const name = asker.name.trim() || t.words.somebody;
+  const name = asker.name.trim() || t.common.somebody;
   const answer = (isAccepted: boolean): void => {
     // The focused button is about to unmount.
     dialog?.focus();

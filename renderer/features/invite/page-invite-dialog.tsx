@@ -84,7 +84,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
         {isCopied === null
           ? trustLineFor(link)
           : isCopied
-            ? t.words.copied
+            ? t.common.copied
             : t.browser.invite.notCopied}
       </p>
     </>

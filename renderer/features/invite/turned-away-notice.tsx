@@ -39,9 +39,9 @@ function Notice() {
   const people = stillOutside({ app, status });
   const names = people
     .slice(0, NAMES_MAX)
-    .map(({ name }) => sanitizeLine(name) || t.words.somebody);
-  const words = t.invite.turnedAway;
-  const who = words.who(names, people.length - names.length);
+    .map(({ name }) => sanitizeLine(name) || t.common.somebody);
+  const texts = t.invite.turnedAway;
+  const who = texts.who(names, people.length - names.length);
 
   async function makeRoom(): Promise<void> {
     setStep('making');
@@ -61,7 +61,7 @@ function Notice() {
     <Banner kind="turned-away">
       <div className="notice" role="status">
         <UserX size={16} aria-hidden />
-        <p>{step === 'copied' ? words.copied(who) : words[why](who, people.length)}</p>
+        <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
         {step !== 'copied' && (
           <button
             type="button"
@@ -69,7 +69,7 @@ function Notice() {
             disabled={step === 'making'}
             onClick={() => void makeRoom()}
           >
-            {words.makeRoom}
+            {texts.makeRoom}
           </button>
         )}
         <DismissButton

@@ -24,7 +24,7 @@ async function openPoll(): Promise<readonly string[]> {
 test.each([
   ['Escape', () => screen.getByRole<HTMLDialogElement>('dialog').close(), ['Where?', 'Lake']],
   ['a click beside it', () => fireEvent.click(screen.getByRole('dialog')), ['Where?', 'Lake']],
-  ['the button that cancels', () => press(t.words.cancel), ['', '']],
+  ['the button that cancels', () => press(t.common.cancel), ['', '']],
   ['sending', () => press(form.send), ['', '']],
 ])('the poll form’s draft after %s', async (_, leave, left) => {
   renderApp(createFakeBridge());

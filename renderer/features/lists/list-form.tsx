@@ -77,7 +77,7 @@ export function ListForm(props: {
       )}
       {hasLabels && (
         <ToggleField
-          words={form.isSingle}
+          label={form.isSingle}
           checked={isSingle}
           onChange={(next) => draft.change({ isSingle: next })}
         />
@@ -257,7 +257,7 @@ function Form(props: {
         <FieldError message={error} />
         <div className="dialog-actions">
           <button type="button" className="button" onClick={leave('discard')}>
-            {t.words.cancel}
+            {t.common.cancel}
           </button>
           <button type="submit" className="button button-primary">
             {props.action}

@@ -107,11 +107,11 @@ test('the details say who has the file and who waits', async () => {
     state: sent({ kind: 'stored', copies: 2, receivedBy: [ben.key] }),
   });
   await userEvent.pointer({ keys: '[MouseRight]', target: await screen.findByRole('article') });
-  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.common.more }));
   await userEvent.keyboard('{ArrowRight}');
-  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  fireEvent.click(await screen.findByRole('menuitem', { name: t.common.details }));
   const fact = async (term) => (await screen.findByText(term)).nextElementSibling.textContent;
-  expect(await fact(t.delivery.holders)).toContain(t.and([ben.name, t.words.you]));
+  expect(await fact(t.delivery.holders)).toContain(t.and([ben.name, t.common.you]));
   expect(await fact(t.delivery.awaitedBy)).toContain(chiara.name);
 });
 

@@ -94,7 +94,7 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
       </div>
       {mayProbe && (
         <OwnServers
-          words={t.mailbox.own}
+          texts={t.mailbox.own}
           isBusy={isBusy}
           onUse={(own) => void run(() => chooseRelays({ own }))}
         />
@@ -134,10 +134,10 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
   const { hasFileServers } = useCapabilities();
   const { isBusy, problem, run } = useMailboxCommand();
   const choose = (own: string | null): void => void run(() => chooseFileServers({ own }));
-  const words = t.mailbox.files;
+  const texts = t.mailbox.files;
   return (
     <>
-      {hasFileServers && !isOn && <p className="field-hint">{words.offer}</p>}
+      {hasFileServers && !isOn && <p className="field-hint">{texts.offer}</p>}
       <div className="mailbox-buttons">
         {hasFileServers && (
           <button
@@ -146,7 +146,7 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
             aria-disabled={isBusy}
             onClick={() => choose(null)}
           >
-            {isOn ? words.chooseAgain : words.switchOn}
+            {isOn ? texts.chooseAgain : texts.switchOn}
           </button>
         )}
         {isOn && (
@@ -156,11 +156,11 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
             aria-disabled={isBusy}
             onClick={() => void run(() => switchFileServersOff())}
           >
-            {words.switchOff}
+            {texts.switchOff}
           </button>
         )}
       </div>
-      <OwnServers words={words.own} isBusy={isBusy} onUse={choose} />
+      <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />
       {isBusy && <Probing />}
       {problem !== '' && <p role="alert">{problem}</p>}
     </>
@@ -168,22 +168,22 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
 }
 
 function OwnServers(props: {
-  readonly words: typeof t.mailbox.files.own;
+  readonly texts: typeof t.mailbox.files.own;
   readonly isBusy: boolean;
   readonly onUse: (addresses: string) => void;
 }) {
-  const { isBusy, onUse, words } = props;
+  const { isBusy, onUse, texts } = props;
   const [own, setOwn] = useState('');
   return (
     <details className="mailbox-own">
-      <summary>{words.title}</summary>
+      <summary>{texts.title}</summary>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           onUse(own);
         }}
       >
-        <Field mono label={words.field} hint={words.hint} value={own} onChange={setOwn} />
+        <Field mono label={texts.field} hint={texts.hint} value={own} onChange={setOwn} />
         <button
           type="submit"
           className="button"
@@ -203,7 +203,7 @@ function OptOut({ isOut }: { readonly isOut: boolean }) {
   return (
     <>
       <ToggleField
-        words={t.mailbox.stayOut}
+        label={t.mailbox.stayOut}
         hint={t.mailbox.stayOutHint}
         checked={isOut}
         onChange={(checked) => void run(() => stayOutOfMailbox({ isOut: checked }))}

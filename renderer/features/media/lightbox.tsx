@@ -227,7 +227,7 @@ function ViewerHead(
         {t.files.save}
       </button>
       <IconButton Icon={MessageSquare} label={t.message.show} onClick={onGo} />
-      <IconButton Icon={X} size={20} label={t.words.close} onClick={onClose} />
+      <IconButton Icon={X} size={20} label={t.common.close} onClick={onClose} />
     </header>
   );
 }

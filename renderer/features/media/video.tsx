@@ -73,7 +73,7 @@ export function Video(props: AttachmentStateProps) {
       ) : (
         !(isHere && isOn) && (
           <PlayButton
-            words={length === null ? t.files.size(file.size) : formatMediaDuration(length)}
+            label={length === null ? t.files.size(file.size) : formatMediaDuration(length)}
             isTabbable={isTabbable}
             onPress={start}
           />
@@ -95,7 +95,7 @@ export function Video(props: AttachmentStateProps) {
 
 function PlayButton(props: {
   /** The duration or the file size. */
-  readonly words: string;
+  readonly label: string;
   readonly isTabbable: boolean;
   readonly onPress: () => void;
 }) {
@@ -111,7 +111,7 @@ function PlayButton(props: {
       <span className="sound-play">
         <Play size={20} aria-hidden />
       </span>
-      <span className="video-words">{props.words}</span>
+      <span className="video-words">{props.label}</span>
     </button>
   );
 }

@@ -19,7 +19,7 @@ export function DeletionDialog(props: {
   const others = messages.length - own.length;
   return (
     <Dialog title={t.deletion.title(own.length, messages.length)} onClose={onClose}>
-      <p>{t.deletion.words(own.length)}</p>
+      <p>{t.deletion.body(own.length)}</p>
       {others > 0 && <p>{t.deletion.others(others)}</p>}
       <ConfirmButtons
         label={t.deletion.delete}

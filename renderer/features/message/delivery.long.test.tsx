@@ -48,9 +48,9 @@ function show(rows: readonly Row[], state: FileState, part: Partial<GroupSnapsho
 
 async function openDetails(line: HTMLElement): Promise<void> {
   await userEvent.pointer({ keys: '[MouseRight]', target: line });
-  await userEvent.click(await screen.findByRole('menuitem', { name: t.words.more }));
+  await userEvent.click(await screen.findByRole('menuitem', { name: t.common.more }));
   await userEvent.keyboard('{ArrowRight}');
-  fireEvent.click(await screen.findByRole('menuitem', { name: t.words.details }));
+  fireEvent.click(await screen.findByRole('menuitem', { name: t.common.details }));
 }
 
 test('a photo with a reduced copy is ticked like a text, and its details say where the original is', async () => {
@@ -75,7 +75,7 @@ test('a message is ticked only once another member has its file, and its details
   expect(tick()).toBe('delivered');
   await openDetails(line);
   const holders = (await screen.findByText(t.delivery.holders)).nextElementSibling;
-  expect(holders?.textContent).toContain(t.and(['Chiara', t.words.you]));
+  expect(holders?.textContent).toContain(t.and(['Chiara', t.common.you]));
 });
 
 test('a missing file says what will bring it', async () => {

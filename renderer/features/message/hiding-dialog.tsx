@@ -12,19 +12,19 @@ export function HidingDialog(props: { readonly message: TextRow; readonly onClos
   const { hideMessage } = useActions();
   const status = useChat((state) => state.status);
   const older = membersWithout(FEATURE.hidings, status?.members ?? []);
-  const words = t.hiding;
+  const texts = t.hiding;
 
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.words}</p>
-      <p>{words.stays(authorName(status, message.author))}</p>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.body}</p>
+      <p>{texts.stays(authorName(status, message.author))}</p>
       {older.length > 0 && (
         <p className="dialog-note">
-          {words.older(older.map(({ key }) => authorName(status, key)))}
+          {texts.older(older.map(({ key }) => authorName(status, key)))}
         </p>
       )}
       <ConfirmButtons
-        label={words.hide}
+        label={texts.hide}
         isDestructive
         onConfirm={() => hideMessage({ message: message.id, isHidden: true })}
         onClose={onClose}

@@ -43,7 +43,7 @@ export function MessageActions({ message }: { readonly message: TextRow }) {
         Icon={Ellipsis}
         size={16}
         label={t.message.moreActions}
-        title={t.words.more}
+        title={t.common.more}
         aria-haspopup="menu"
         onClick={({ currentTarget }) => open({ kind: 'menu', message, anchor: currentTarget })}
       />

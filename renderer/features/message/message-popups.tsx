@@ -306,7 +306,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         {content.file === undefined && !isTouch ? (
           <RareItems message={message} onOpen={onOpen} />
         ) : (
-          <Submenu label={t.words.more} icon={<Ellipsis size={16} aria-hidden />}>
+          <Submenu label={t.common.more} icon={<Ellipsis size={16} aria-hidden />}>
             {isTouch && <Menu.Group className="menu-group">{keepingItems}</Menu.Group>}
             {content.file !== undefined && (
               <Menu.Group className="menu-group">
@@ -352,7 +352,7 @@ function RareItems({ message, onOpen }: MenuItemsProps) {
       />
       <MenuItem
         Icon={Info}
-        label={t.words.details}
+        label={t.common.details}
         onClick={() => onOpen({ kind: 'details', message })}
       />
     </>

@@ -54,6 +54,6 @@ function namesOf(status: PeerStatus | null, by: readonly PersonKey[], self: Pers
   return t.and([
     ...named,
     ...(more > 0 ? [t.message.moreNames(more)] : []),
-    ...(by.includes(self) ? [t.words.you] : []),
+    ...(by.includes(self) ? [t.common.you] : []),
   ]);
 }

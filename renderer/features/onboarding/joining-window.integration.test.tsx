@@ -36,7 +36,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     const reminder = { name: t.mailbox.joining.tell('Ben') };
     expect(screen.queryByRole('button', reminder)).toBeNull();
 
-    await userEvent.click(screen.getByRole('button', { name: t.words.details }));
+    await userEvent.click(screen.getByRole('button', { name: t.common.details }));
     const details = within(screen.getByRole('dialog'));
     details.getByRole('button', reminder);
     await userEvent.click(details.getByRole('button', { name: t.joining.cancel }));

@@ -126,14 +126,14 @@ function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   return (
     <>
-      <IconButton Icon={Info} label={t.words.details} onClick={() => setOpen(true)} />
+      <IconButton Icon={Info} label={t.common.details} onClick={() => setOpen(true)} />
       {isOpen && (
-        <Dialog title={t.words.details} onClose={() => setOpen(false)}>
+        <Dialog title={t.common.details} onClose={() => setOpen(false)}>
           <p>
             {t.mailbox.explained} {comeBack}
           </p>
           <Until until={phase.invited?.until ?? 0} />
-          {phase.mail === 'posted' && <NoteToSend by={by} words={tell(by)} text={toSend(group)} />}
+          {phase.mail === 'posted' && <NoteToSend by={by} label={tell(by)} text={toSend(group)} />}
           <div className="dialog-actions">
             <DiagnosticsButton />
             <CancelButton className="button" />
@@ -152,7 +152,7 @@ function Explanation({ phase }: { readonly phase: JoiningPhase }) {
       {/* Open from the start if the user has typed the address. */}
       {isLocalProblem !== true && (
         <details className="plain-card-small" open={invited === undefined}>
-          <summary>{t.words.details}</summary>
+          <summary>{t.common.details}</summary>
           <p>{phase.mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>
           <Until until={invited?.until ?? 0} />
           {lacksOnlyMember(phase) && (
@@ -185,7 +185,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
   if (phase.notice === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
-        {t.joining.words}
+        {t.joining.body}
       </Head>
     );
   }
@@ -257,13 +257,13 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
 
 /** Says why the invite cannot work, and offers a text that asks the inviter for another. */
 function NeedsNewInvite(props: typeof t.mailbox.joining.ended & { readonly by: string }) {
-  const { ask, by, title, toSend, words } = props;
+  const { ask, by, title, toSend, body } = props;
   return (
     <>
       <Head sign={<DoorClosed size={24} />} title={title}>
-        {words(by)}
+        {body(by)}
       </Head>
-      <NoteToSend by={by} words={ask} text={toSend} />
+      <NoteToSend by={by} label={ask} text={toSend} />
     </>
   );
 }
@@ -301,11 +301,11 @@ function Meanwhile() {
   const { goesOnClosed } = useStayingOnline();
   const { runsInBackground } = useCapabilities();
   const onDesktop = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
-  const { title, words } = runsInBackground ? onDesktop : t.browser.keepOpen;
+  const { title, body } = runsInBackground ? onDesktop : t.browser.keepOpen;
   return (
     <Next Icon={Bell} title={title}>
-      <p>{words}</p>
-      <StartAtLoginToggle words={t.joining.afterRestart} hint={t.joining.elseByHand} />
+      <p>{body}</p>
+      <StartAtLoginToggle label={t.joining.afterRestart} hint={t.joining.elseByHand} />
     </Next>
   );
 }
@@ -325,5 +325,5 @@ function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isNear = addressScopeOf([phase.target]) === 'network' && phase.invited !== undefined;
   const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
-  return <NoteToSend by={by} words={t.joining.copyNote(by)} text={text} />;
+  return <NoteToSend by={by} label={t.joining.copyNote(by)} text={text} />;
 }

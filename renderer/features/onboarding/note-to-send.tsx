@@ -5,22 +5,22 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 export function NoteToSend(props: {
   readonly by: string;
-  readonly words: string;
+  readonly label: string;
   readonly text: string;
 }) {
-  const { by, text, words } = props;
+  const { by, text, label } = props;
   const { Icon, isCopied, share } = useShare(useIsTouch() && 'share' in navigator);
   return (
     <div className="joining-note">
       <button type="button" className="button" onClick={() => void share({ text })}>
         <Icon size={16} aria-hidden />
-        {words}
+        {label}
       </button>
       <div role="status">
         {isCopied !== null && (
           <>
             <p>
-              {isCopied && `${t.words.copied}. `}
+              {isCopied && `${t.common.copied}. `}
               {t.joining.sendNote(by)}
             </p>
             <blockquote>{text}</blockquote>

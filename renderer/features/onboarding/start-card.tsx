@@ -105,7 +105,7 @@ export function StartCard(props: StartCardProps) {
             )}
             <ModeFields {...fields} reading={reading} isGiven={isGiven} isInHead={named !== null} />
             {listens && <ReachHint reading={reading} />}
-            <SubmitButton busy={attempt.busy} words={buttonFor(mode, reading)} />
+            <SubmitButton busy={attempt.busy} label={buttonFor(mode, reading)} />
             {!listens && <LocalPageHint link={form.invite.trim()} reading={reading} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
@@ -129,16 +129,16 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
 
 /** The card's heading. `isGiven`: the invite link was prefilled. */
 function headOf({ isCopied }: StartView, mode: StartMode | null, isGiven: boolean) {
-  const { title, words } = t.start[isGiven ? 'invited' : (mode ?? 'first')];
-  return { title, words: isGiven && isCopied ? t.invitation.copied : words };
+  const { title, body } = t.start[isGiven ? 'invited' : (mode ?? 'first')];
+  return { title, body: isGiven && isCopied ? t.invitation.copied : body };
 }
 
-function StartHead({ title, words }: ReturnType<typeof headOf>) {
+function StartHead({ title, body }: ReturnType<typeof headOf>) {
   return (
     <header className="start-head">
       <span className="mark" aria-hidden />
       <h1>{title}</h1>
-      <p>{words}</p>
+      <p>{body}</p>
     </header>
   );
 }
@@ -152,16 +152,16 @@ function namedInviteOf(reading: InviteParseResult): InvitePreview | null {
 
 function SubmitButton({
   busy,
-  words,
+  label,
 }: {
   readonly busy: boolean;
-  readonly words: Parts<ReactNode>;
+  readonly label: Parts<ReactNode>;
 }) {
   return (
     <button className="button button-primary start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
       <span className="start-words">
-        <RichSentence of={words} />
+        <RichSentence of={label} />
       </span>
     </button>
   );

@@ -25,7 +25,7 @@ export function BrowsersToggle() {
   return (
     <>
       <ToggleField
-        words={t.browser.allow}
+        label={t.browser.allow}
         hint={asked === null ? t.browser.allowHint : t.browser.allowPending}
         checked={isAllowed}
         onChange={(wanted) => void choose(wanted)}

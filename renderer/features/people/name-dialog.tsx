@@ -63,10 +63,10 @@ export function NameDialog(props: {
         />
         <div className="dialog-actions">
           <button type="button" className="button" onClick={onClose}>
-            {t.words.cancel}
+            {t.common.cancel}
           </button>
           <button type="submit" className="button button-primary">
-            {t.words.save}
+            {t.common.save}
           </button>
         </div>
       </form>

@@ -211,7 +211,7 @@ function PersonRow({ person }: { readonly person: Person }) {
         <bdi>{name}</bdi>
       </button>
       <span className="person-marks">
-        {isSelf && <span className="person-you">{t.words.you}</span>}
+        {isSelf && <span className="person-you">{t.common.you}</span>}
         {isInBrowser && (
           <Globe className="person-browser" size={14} role="img" aria-label={t.browser.mark} />
         )}

@@ -22,28 +22,28 @@ export function RemovalDialog(props: {
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
   const [endsInvites, setEndsInvites] = useState(true);
-  const words = t.person.removing;
+  const texts = t.person.removing;
 
   return (
-    <Dialog title={words.title(name)} onClose={props.onClose}>
+    <Dialog title={texts.title(name)} onClose={props.onClose}>
       {isNamesake && (
         <div className="dialog-note">
           <p>{t.person.namesake}</p>
           <PersonActivity who={who} />
         </div>
       )}
-      <p>{words.words(name)}</p>
+      <p>{texts.body(name)}</p>
       {hasOtherInvites && (
         <ToggleField
-          words={words.endInvites}
-          hint={words.endInvitesHint(name)}
+          label={texts.endInvites}
+          hint={texts.endInvitesHint(name)}
           checked={endsInvites}
           onChange={setEndsInvites}
         />
       )}
       <ConfirmButtons
-        label={words.remove}
-        cancelLabel={words.keep}
+        label={texts.remove}
+        cancelLabel={texts.keep}
         isDestructive
         onConfirm={() => removeMember({ who, endsInvites })}
         onCancel={props.onCancel}

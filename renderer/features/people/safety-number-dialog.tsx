@@ -22,7 +22,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
   if (safetyNumber === null) return null;
   return (
     <Dialog title={t.comparing.title} onClose={onClose}>
-      <p>{t.comparing.words}</p>
+      <p>{t.comparing.body}</p>
       <ol className="safety-number mono" aria-label={t.comparing.digits}>
         {safetyNumber.digits.map((digits, at) => (
           // Two groups of digits may be the same.

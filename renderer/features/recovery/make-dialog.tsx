@@ -28,17 +28,17 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
     else setProblem(answer.error.message);
   }
 
-  const words = t.recovery;
+  const texts = t.recovery;
   const { coverable, file, hasOtherFiles, uncovered } = recovery;
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.explained}</p>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.explained}</p>
       <p>
-        {coverable.length > 0 ? words.wouldOpen(coverable.map(sanitizeLine)) : words.nothingToOpen}
+        {coverable.length > 0 ? texts.wouldOpen(coverable.map(sanitizeLine)) : texts.nothingToOpen}
       </p>
       <Uncovered groups={uncovered} />
-      <p className="field-hint">{words.olderApps}</p>
-      {(file !== null || hasOtherFiles) && <p className="dialog-note">{words.replaces}</p>}
+      <p className="field-hint">{texts.olderApps}</p>
+      {(file !== null || hasOtherFiles) && <p className="dialog-note">{texts.replaces}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <button
@@ -47,7 +47,7 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
           aria-disabled={isBusy}
           onClick={() => void make()}
         >
-          {words.make}
+          {texts.make}
         </button>
       </div>
     </Dialog>
@@ -74,18 +74,18 @@ function Words({
     setSaved(true);
   }
 
-  const words = t.recovery.words;
+  const texts = t.recovery.words;
   return (
-    <Dialog title={words.title} onClose={onClose}>
-      <p>{words.explained}</p>
-      <ol className="recovery-words" lang="en" aria-label={words.title}>
+    <Dialog title={texts.title} onClose={onClose}>
+      <p>{texts.explained}</p>
+      <ol className="recovery-words" lang="en" aria-label={texts.title}>
         {file.words.map((word, i) => (
           // oxlint-disable-next-line react/no-array-index-key -- a word may occur twice
           <li key={i}>{word}</li>
         ))}
       </ol>
-      <ToggleField words={words.noted} checked={isNoted} onChange={setNoted} />
-      <p role="status">{isSaved ? `${words.saved} ${words.where}` : words.where}</p>
+      <ToggleField label={texts.noted} checked={isNoted} onChange={setNoted} />
+      <p role="status">{isSaved ? `${texts.saved} ${texts.where}` : texts.where}</p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <button
@@ -94,11 +94,11 @@ function Words({
           disabled={!isNoted}
           onClick={() => void save()}
         >
-          {words.save}
+          {texts.save}
         </button>
         {isSaved && (
           <button type="button" className="button button-primary" onClick={onClose}>
-            {words.done}
+            {texts.done}
           </button>
         )}
       </div>

@@ -15,22 +15,22 @@ export function RecoverySection() {
   useEffect(() => void checkRecovery(), [checkRecovery]);
   if (recovery === undefined) return null;
   const { coverable, file, hasOtherFiles, uncovered } = recovery;
-  const words = t.recovery;
+  const texts = t.recovery;
   return (
     <section className="recovery" aria-labelledby={title}>
       <h3 className="section-title" id={title}>
-        {words.title}
+        {texts.title}
       </h3>
       <p>
         {file === null
-          ? words.offer
-          : words.opens(formatDated(file.madeAt), file.opens.map(sanitizeLine))}
+          ? texts.offer
+          : texts.opens(formatDated(file.madeAt), file.opens.map(sanitizeLine))}
       </p>
       <Uncovered groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)} />
       <div className="recovery-buttons">
         {coverable.length > 0 && (
           <button type="button" className="button" onClick={() => openDialog({ kind: 'recovery' })}>
-            {file === null ? words.make : words.makeAnother}
+            {file === null ? texts.make : texts.makeAnother}
           </button>
         )}
         {file !== null && (
@@ -39,19 +39,19 @@ export function RecoverySection() {
             className="quiet-button"
             onClick={() => void revokeRecoveryFiles({ keepsOwn: false })}
           >
-            {words.end}
+            {texts.end}
           </button>
         )}
       </div>
       {hasOtherFiles && (
         <div className="dialog-note">
-          <p>{words.others}</p>
+          <p>{texts.others}</p>
           <button
             type="button"
             className="button"
             onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}
           >
-            {words.endOthers}
+            {texts.endOthers}
           </button>
         </div>
       )}
@@ -60,13 +60,13 @@ export function RecoverySection() {
 }
 
 export function Uncovered({ groups }: { readonly groups: readonly UncoveredGroup[] }) {
-  const words = t.recovery.uncovered;
+  const texts = t.recovery.uncovered;
   const alone = groups.filter(({ why }) => why === 'alone').map(({ name }) => sanitizeLine(name));
   const lines = groups.flatMap((group) =>
     group.why === 'too-old'
-      ? words['too-old'](sanitizeLine(group.name), group.members.map(sanitizeLine))
+      ? texts['too-old'](sanitizeLine(group.name), group.members.map(sanitizeLine))
       : [],
   );
-  if (alone.length > 0) lines.push(words.alone(alone));
+  if (alone.length > 0) lines.push(texts.alone(alone));
   return lines.length > 0 && <p className="field-hint">{lines.join(' ')}</p>;
 }

@@ -137,7 +137,7 @@ function Confirmation({
         {texts.andNewer}
       </p>
       <ToggleField
-        words={texts.retires}
+        label={texts.retires}
         hint={texts.retiresHint}
         checked={retires}
         onChange={setRetires}

@@ -64,7 +64,7 @@ export function SearchPanel(props: {
     <div
       className="search"
       role="search"
-      aria-label={t.words.search}
+      aria-label={t.common.search}
       data-above={props.above}
       onKeyDown={onKeyDown}
     >
@@ -79,7 +79,7 @@ export function SearchPanel(props: {
           aria-expanded={hits.length > 0}
           aria-controls={`${id}-hits`}
           aria-activedescendant={at === -1 ? undefined : `${id}-${at}`}
-          placeholder={t.words.search}
+          placeholder={t.common.search}
           autoComplete="off"
           spellCheck={false}
           value={query}

@@ -3,9 +3,9 @@ import { createContext } from 'react';
 
 interface MissingPermission {
   /** Says that notifications are off. */
-  readonly words: string;
+  readonly body: string;
   /** Null if only the browser's own settings can allow them. */
-  readonly action: { readonly words: string; readonly run: () => void } | null;
+  readonly action: { readonly label: string; readonly run: () => void } | null;
 }
 
 /** Null while the host may notify. */

@@ -9,7 +9,7 @@ type BooleanSetting = {
 
 export function SettingToggle(props: {
   readonly name: BooleanSetting;
-  readonly words: string;
+  readonly label: string;
   readonly hint?: string;
 }) {
   const { name, ...labels } = props;

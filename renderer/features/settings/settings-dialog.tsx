@@ -41,10 +41,10 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       <fieldset className="settings-part">
         <legend className="section-title">{t.settings.others}</legend>
-        <SettingToggle name="showWriting" words={t.settings.showWriting} />
+        <SettingToggle name="showWriting" label={t.settings.showWriting} />
         <SettingToggle
           name="showReading"
-          words={t.settings.showReading}
+          label={t.settings.showReading}
           hint={t.settings.showHint}
         />
       </fieldset>
@@ -75,14 +75,14 @@ function Technical() {
   const sharing = (
     <SettingToggle
       name="shareProtocol"
-      words={t.settings.shareProtocol}
+      label={t.settings.shareProtocol}
       hint={t.settings.shareProtocolHint}
     />
   );
   return useIsTouch() ? (
     <details className="settings-part settings-technical">
       <summary>{t.touch.technical}</summary>
-      <SettingToggle name="protocol" words={t.touch.showDetails} hint={t.touch.showDetailsHint} />
+      <SettingToggle name="protocol" label={t.touch.showDetails} hint={t.touch.showDetailsHint} />
       {sharing}
       {status !== null && <MailboxSection status={status} />}
     </details>
@@ -98,10 +98,10 @@ function Writing() {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.writing}</legend>
-      <SettingToggle name="spelling" words={t.settings.spelling} />
+      <SettingToggle name="spelling" label={t.settings.spelling} />
       <SettingToggle
         name="linkPreviews"
-        words={t.settings.linkPreviews}
+        label={t.settings.linkPreviews}
         hint={t.settings.linkPreviewsHint}
       />
     </fieldset>
@@ -112,7 +112,7 @@ function Computer() {
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{t.settings.computer}</legend>
-      <SettingToggle name="nearby" words={t.settings.nearby} hint={t.settings.nearbyHint} />
+      <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
       <SiteField />
     </fieldset>
   );
@@ -126,7 +126,7 @@ function Appearance({ choose, settings }: PartProps) {
       <Segments
         name="theme"
         choices={THEMES}
-        words={t.settings.themes}
+        labels={t.settings.themes}
         chosen={settings.theme}
         onChoose={(theme) => choose({ theme })}
       />
@@ -163,13 +163,13 @@ function NotificationChoices(props: {
   const { choose, settings } = props;
   const missing = use(MissingNotificationPermission);
   if (missing !== null) {
-    const { action, words } = missing;
+    const { action, body } = missing;
     return (
       <>
-        <p className="field-hint">{words}</p>
+        <p className="field-hint">{body}</p>
         {action !== null && (
           <button type="button" className="button" onClick={action.run}>
-            {action.words}
+            {action.label}
           </button>
         )}
       </>
@@ -180,7 +180,7 @@ function NotificationChoices(props: {
       <Segments
         name="notifications"
         choices={NOTIFICATIONS}
-        words={t.settings.notify}
+        labels={t.settings.notify}
         chosen={settings.notifications}
         onChoose={(notifications) => choose({ notifications })}
       />
@@ -188,7 +188,7 @@ function NotificationChoices(props: {
         checked={settings.previews}
         disabled={settings.notifications === 'off'}
         onChange={(previews) => choose({ previews })}
-        words={t.settings.previews}
+        label={t.settings.previews}
       />
     </>
   );
@@ -198,11 +198,11 @@ function NotificationChoices(props: {
 function Segments<Choice extends string>(props: {
   readonly name: string;
   readonly choices: readonly Choice[];
-  readonly words: Readonly<Record<Choice, string>>;
+  readonly labels: Readonly<Record<Choice, string>>;
   readonly chosen: Choice;
   readonly onChoose: (choice: Choice) => void;
 }) {
-  const { choices, chosen, name, onChoose, words } = props;
+  const { choices, chosen, name, onChoose, labels } = props;
   return (
     <div className="segments">
       {choices.map((choice) => (
@@ -213,7 +213,7 @@ function Segments<Choice extends string>(props: {
             checked={chosen === choice}
             onChange={() => onChoose(choice)}
           />
-          {words[choice]}
+          {labels[choice]}
         </label>
       ))}
     </div>

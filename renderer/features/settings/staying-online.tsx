@@ -61,7 +61,7 @@ export function StayingOnline() {
         <ToggleField
           key={step}
           oneOf="online"
-          words={steps[step].name}
+          label={steps[step].name}
           hint={hintOf(step)}
           checked={chosen === step}
           disabled={step === 'background' && lacksTray}
@@ -75,13 +75,13 @@ export function StayingOnline() {
 /**
  * A one-click toggle for the third level, shown while the user waits for other members. Not needed in an always-on app.
  */
-export function StartAtLoginToggle(props: { readonly words: string; readonly hint?: string }) {
+export function StartAtLoginToggle(props: { readonly label: string; readonly hint?: string }) {
   const { choose, computerHint, startByHand, step } = useStayingOnline();
   const { runsInBackground } = useCapabilities();
   if (step === 'always' || !runsInBackground) return null;
   return (
     <ToggleField
-      words={props.words}
+      label={props.label}
       hint={props.hint ?? computerHint}
       checked={step === 'computer'}
       onChange={(checked) => (checked ? choose('computer') : startByHand())}

@@ -30,7 +30,7 @@ function useChoose(onClose: () => void): (item: PaletteItem) => void {
         void selectGroup({ group: item.group });
         return;
       case 'person':
-        openSearch(`${authorQuery(item.words)} `);
+        openSearch(`${authorQuery(item.label)} `);
         return;
       case 'command':
         run(item.command);

@@ -32,7 +32,7 @@ export function DetailsPanel(props: {
       tabIndex={-1}
       className="details"
       data-over={props.over}
-      aria-label={t.words.details}
+      aria-label={t.common.details}
     >
       {isScreen && (
         <div className="header details-head">
@@ -43,7 +43,7 @@ export function DetailsPanel(props: {
         </div>
       )}
       <Tabs.Root className="details-root" defaultValue="people">
-        <Tabs.List className="tabs" aria-label={t.words.details} activateOnFocus>
+        <Tabs.List className="tabs" aria-label={t.common.details} activateOnFocus>
           <Tabs.Tab className="tab" value="people">
             {t.people.title}
           </Tabs.Tab>

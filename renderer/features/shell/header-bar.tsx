@@ -66,8 +66,8 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
       <SeenBy />
       <IconButton
         Icon={Search}
-        label={t.words.search}
-        title={tooltipWithShortcut(t.words.search, 'search')}
+        label={t.common.search}
+        title={tooltipWithShortcut(t.common.search, 'search')}
         onClick={() => run('search')}
       />
       {canInvite && (
@@ -79,7 +79,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
       {group !== undefined && <GroupMenu group={group} />}
       <IconButton
         Icon={PanelRight}
-        label={t.words.details}
+        label={t.common.details}
         title={details.shown ? t.header.hideDetails : t.header.showDetails}
         aria-expanded={details.shown}
         onClick={toggleDetails}

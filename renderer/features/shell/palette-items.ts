@@ -12,7 +12,7 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 export type PaletteItem =
   | {
       readonly kind: 'group';
-      readonly words: string;
+      readonly label: string;
       readonly group: GroupRef;
       readonly unread: number;
     }
@@ -20,13 +20,13 @@ export type PaletteItem =
   | {
       readonly kind: 'person';
       /** The member's name. */
-      readonly words: string;
+      readonly label: string;
       readonly who: PersonKey;
     }
-  | { readonly kind: 'command'; readonly words: string; readonly command: UiCommand }
+  | { readonly kind: 'command'; readonly label: string; readonly command: UiCommand }
   | {
       readonly kind: 'search';
-      readonly words: string;
+      readonly label: string;
       readonly query: string;
       readonly isInAllGroups?: true;
     };
@@ -59,13 +59,13 @@ export function forwardTargetsFor(state: ChatState, query: string): readonly Pal
 /** A predicate for items that contain every word of the query. */
 function matcherFor(query: string): (item: PaletteItem) => boolean {
   const words = query.split(/\s+/u).filter((word) => word !== '');
-  return (item) => words.every((word) => nameMatches(item.words, word));
+  return (item) => words.every((word) => nameMatches(item.label, word));
 }
 
 function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly PaletteItem[] {
   return groups.map((group) => {
     const unread = unreadIn(state, group);
-    return { kind: 'group', words: sanitizeLine(group.name), group: group.ref, unread };
+    return { kind: 'group', label: sanitizeLine(group.name), group: group.ref, unread };
   });
 }
 
@@ -74,7 +74,7 @@ function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
   const { offline, online } = peopleOf(status);
   return [...online, ...offline].map(({ key, name }) => ({
     kind: 'person',
-    words: name,
+    label: name,
     who: key,
   }));
 }
@@ -85,7 +85,7 @@ export function commandsFor(
   query: string,
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
-    .map((command) => ({ kind: 'command', words: t.commands[command], command }) as const)
+    .map((command) => ({ kind: 'command', label: t.commands[command], command }) as const)
     .filter((item) => matcherFor(query)(item) || isNamed(item.command, query))
     .toSorted((a, b) => Number(isNamed(b.command, query)) - Number(isNamed(a.command, query)));
 }
@@ -97,10 +97,10 @@ function isNamed(command: UiCommand, query: string): boolean {
 
 function searchIn(state: ChatState, query: string): readonly PaletteItem[] {
   if (query === '' || !isCommandEnabled(state, 'search')) return [];
-  const here = { kind: 'search', words: t.palette.searchFor(sanitizeLine(query)), query } as const;
+  const here = { kind: 'search', label: t.palette.searchFor(sanitizeLine(query)), query } as const;
   if (state.app.groups.length < 2) return [here];
   return [
     here,
-    { ...here, words: t.allGroups.searchFor(sanitizeLine(query)), isInAllGroups: true },
+    { ...here, label: t.allGroups.searchFor(sanitizeLine(query)), isInAllGroups: true },
   ];
 }

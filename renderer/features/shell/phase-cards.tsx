@@ -31,7 +31,7 @@ export function UnreachableCard(props: { readonly message: string }) {
   return (
     <RetryCard
       title={t.cards.unreachable}
-      words={props.message}
+      body={props.message}
       again={t.cards.tryAgain}
       onRetry={retry}
     />
@@ -49,7 +49,7 @@ function RetryCard(props: typeof t.cards.broken & { readonly onRetry: () => void
       <div className="plain-card">
         <TriangleAlert size={32} aria-hidden />
         <h1>{props.title}</h1>
-        <p role="alert">{props.words}</p>
+        <p role="alert">{props.body}</p>
         <div className="plain-card-actions">
           <button type="button" className="button button-primary" onClick={props.onRetry}>
             {props.again}
@@ -74,7 +74,7 @@ export function EndedCard({ error, onJoin }: EndedCardProps) {
       <div className="plain-card">
         <LogOut size={32} aria-hidden />
         <h1>{t.cards.away.title}</h1>
-        <p role="status">{t.cards.away.words}</p>
+        <p role="status">{t.cards.away.body}</p>
         <div className="plain-card-actions">
           <AgainButton />
         </div>
@@ -86,18 +86,18 @@ export function EndedCard({ error, onJoin }: EndedCardProps) {
 function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerError }) {
   const { copyText, selectGroup } = useActions();
   const [copied, setCopied] = useState(false);
-  const { title, words } = groupEndingText(error);
+  const { title, body } = groupEndingText(error);
   return (
     <main className="start">
       <div className="plain-card">
         <TriangleAlert size={32} aria-hidden />
         <div className="plain-card-words" role="alert">
           <h1>{title}</h1>
-          <p>{words}</p>
+          <p>{body}</p>
         </div>
         {error.code === 'ID_IN_USE' && <CopiedFolderOffer />}
         <details className="plain-card-small">
-          <summary>{t.words.details}</summary>
+          <summary>{t.common.details}</summary>
           {/* The raw error message, as in the log. */}
           <p lang="en">{error.message}</p>
         </details>
@@ -109,7 +109,7 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerEr
               void copyText({ text: `${error.code}: ${error.message}` }).then(setCopied);
             }}
           >
-            {copied ? t.words.copied : t.cards.copyDetails}
+            {copied ? t.common.copied : t.cards.copyDetails}
           </button>
           {!requiresRejoin(error) ? (
             <AgainButton />

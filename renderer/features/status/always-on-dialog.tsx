@@ -8,7 +8,7 @@ import './always-on-dialog.css';
 export function AlwaysOnDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.alwaysOn.title} onClose={onClose}>
-      <p>{t.alwaysOn.words}</p>
+      <p>{t.alwaysOn.body}</p>
       <AlwaysOnOption />
       <dl className="always-on-others">
         {t.alwaysOn.others.map(({ what, how }) => (
@@ -30,7 +30,7 @@ function AlwaysOnOption() {
     <ToggleField
       checked={settings.alwaysOn === true}
       onChange={(alwaysOn) => chooseSettings({ ...settings, alwaysOn })}
-      words={t.alwaysOn.switch}
+      label={t.alwaysOn.switch}
       hint={t.online.steps.always.hint}
     />
   );

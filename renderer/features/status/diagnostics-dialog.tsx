@@ -60,7 +60,7 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
           {t.diagnostics.again}
         </button>
         <button type="button" className="button button-primary" onClick={onClose}>
-          {t.words.close}
+          {t.common.close}
         </button>
       </div>
     </Dialog>
@@ -81,7 +81,7 @@ function Details({ words }: { readonly words: string }) {
   if (words === '') return null;
   return (
     <details className="diagnostics-details">
-      <summary>{t.words.details}</summary>
+      <summary>{t.common.details}</summary>
       <p className="field-hint">{words}</p>
     </details>
   );
@@ -98,13 +98,13 @@ function FindingRemedy({
   const { listenEverywhere, reachAnywhere } = useActions();
   switch (finding.kind) {
     case 'only-here':
-      return <Remedy words={t.invite.letIn} apply={() => listenEverywhere()} onDone={onDone} />;
+      return <Remedy label={t.invite.letIn} apply={() => listenEverywhere()} onDone={onDone} />;
     case 'elsewhere-off':
       return (
         <>
           <p className="field-hint">{t.invite.anywhereHint}</p>
           <Remedy
-            words={t.diagnostics.letElsewhere}
+            label={t.diagnostics.letElsewhere}
             apply={() => reachAnywhere({ isOn: true })}
             onDone={onDone}
           />
@@ -120,7 +120,7 @@ function FindingRemedy({
 
 /** A button that applies a fix and reruns the test. */
 function Remedy(props: {
-  readonly words: string;
+  readonly label: string;
   readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenEverywhere']>;
   readonly onDone: () => void;
 }) {
@@ -138,7 +138,7 @@ function Remedy(props: {
   return (
     <>
       <button type="button" className="button" disabled={isBusy} onClick={() => void apply()}>
-        {props.words}
+        {props.label}
       </button>
       {error !== '' && <p role="alert">{error}</p>}
     </>
@@ -154,7 +154,7 @@ function Command({ text }: { readonly text: string }) {
         <code>{text}</code>
         <button type="button" className="button" onClick={() => void copyText({ text })}>
           <Copy size={16} aria-hidden />
-          {t.words.copy}
+          {t.common.copy}
         </button>
       </div>
     </>

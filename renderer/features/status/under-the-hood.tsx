@@ -25,7 +25,7 @@ export function UnderTheHood() {
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
       {!isTouch && (
-        <SettingToggle name="protocol" words={t.hood.showProtocol} hint={t.hood.showProtocolHint} />
+        <SettingToggle name="protocol" label={t.hood.showProtocol} hint={t.hood.showProtocolHint} />
       )}
       {inspects && <WatchButton />}
     </>
@@ -136,7 +136,7 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
           Icon={copied === text ? Check : Copy}
           size={16}
           label={copied === text ? t.hood.fingerprintCopied : t.hood.copyFingerprint}
-          title={t.words.copy}
+          title={t.common.copy}
           onClick={() => {
             void copyText({ text: `${status.hash} at #${status.commit}` }).then((isDone) =>
               setCopied(isDone ? text : null),

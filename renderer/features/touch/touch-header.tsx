@@ -51,11 +51,11 @@ export function TouchHeader(props: {
       <SeenBy />
       <IconButton
         Icon={Search}
-        label={t.words.search}
+        label={t.common.search}
         title={undefined}
         onClick={() => run('search')}
       />
-      <MenuButton label={t.words.more} icon={<EllipsisVertical size={18} aria-hidden />}>
+      <MenuButton label={t.common.more} icon={<EllipsisVertical size={18} aria-hidden />}>
         <Menu.Group className="menu-group">
           {canInvite && (
             <MenuItem Icon={UserPlus} label={t.invite.title} onClick={() => run('invite')} />

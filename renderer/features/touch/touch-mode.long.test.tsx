@@ -153,7 +153,7 @@ test('whom the mailbox does not reach is said in its settings, and People has no
   const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
   onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
   const missed = t.mailbox.unreachable.older([member(2).name]);
-  await userEvent.click(await button(t.words.more));
+  await userEvent.click(await button(t.common.more));
   await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
   await screen.findByRole('tab', { name: t.people.title });
   expect(screen.queryByText(t.mailbox.title)).toBeNull();
@@ -201,7 +201,7 @@ describe('a message', () => {
     onTouchScreen();
     expect((await screen.findByRole('article')).textContent).not.toContain('#1');
     fireEvent.click(await button(t.message.moreActions));
-    const more = await screen.findByRole('menuitem', { name: t.words.more });
+    const more = await screen.findByRole('menuitem', { name: t.common.more });
     expect(screen.queryByRole('menuitem', { name: t.pins.pin })).toBeNull();
     await userEvent.click(more);
     await screen.findByRole('menuitem', { name: t.pins.pin });
@@ -242,7 +242,7 @@ describe('a browser', () => {
   });
 
   async function openPeople(): Promise<void> {
-    await userEvent.click(await button(t.words.more));
+    await userEvent.click(await button(t.common.more));
     await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
   }
 

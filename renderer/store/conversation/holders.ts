@@ -80,7 +80,7 @@ export function ownerNamesOf(
     counts.set(owner, (counts.get(owner) ?? 0) + 1);
   }
   return Array.from(counts, ([who, count]) => {
-    const name = isSelf(status, who) ? t.words.you : authorName(status, who);
+    const name = isSelf(status, who) ? t.common.you : authorName(status, who);
     return count === 1 ? name : t.people.withDevices(name, count);
   });
 }

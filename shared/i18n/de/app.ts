@@ -5,7 +5,7 @@ import { grammarOf, sentence } from '../grammar.ts';
 const { and, count, fileSize, plural } = grammarOf('de');
 
 export const app = {
-  words: {
+  common: {
     cancel: 'Abbrechen',
     close: 'Schließen',
     copied: 'Kopiert',
@@ -167,8 +167,7 @@ export const app = {
       'Handys in dieser Gruppe werden nur benachrichtigt, solange ein Computer an ist. Lockstep kann diesen wach halten.',
     accept: 'Tag und Nacht online bleiben',
     title: 'Ein Computer, der immer an ist',
-    words:
-      'Nachrichten gehen von Computer zu Computer. Also muss jemand anderes online sein, damit deine ankommen. Ist ein Computer der Gruppe immer an, nimmt er jede Nachricht an und gibt sie später weiter. Dann müsst ihr nicht zur selben Zeit online sein.',
+    body: 'Nachrichten gehen von Computer zu Computer. Also muss jemand anderes online sein, damit deine ankommen. Ist ein Computer der Gruppe immer an, nimmt er jede Nachricht an und gibt sie später weiter. Dann müsst ihr nicht zur selben Zeit online sein.',
     others: [
       {
         what: 'Ein alter Laptop',
@@ -234,7 +233,7 @@ export const app = {
         one: `1 Nachricht in ${and(groups)} ist noch nicht gesendet.`,
         other: `${count(messages)} Nachrichten in ${and(groups)} sind noch nicht gesendet.`,
       }),
-    words: 'Dafür muss jemand anderes aus der Gruppe online sein, während Lockstep läuft.',
+    body: 'Dafür muss jemand anderes aus der Gruppe online sein, während Lockstep läuft.',
     keepRunning: 'Weiterlaufen lassen',
     close: (messages: number) =>
       plural(messages, {
@@ -251,7 +250,7 @@ export const app = {
           one: `1 Datei von dir in ${and(groups)} hat noch niemand sonst.`,
           other: `${count(files)} Dateien von dir in ${and(groups)} hat noch niemand sonst.`,
         }),
-      words: 'Deine Dateien gehen nur raus, solange Lockstep auf diesem Computer läuft.',
+      body: 'Deine Dateien gehen nur raus, solange Lockstep auf diesem Computer läuft.',
       close: 'Trotzdem schließen',
     },
     door: {
@@ -312,14 +311,12 @@ export const app = {
   failures: {
     report: {
       question: 'Was bei der Suche nach einem Fehler hilft',
-      words:
-        'Schreib denen, von denen du Lockstep hast, was du gemacht und was du gesehen hast. In „lockstep.log“ steht, was die App getan hat, und nichts von dem, was ihr schreibt. Ist die App abgestürzt, liegt im Ordner „crashes“ ein Abbild dieses Moments. Darin können Worte aus einer Unterhaltung stehen: Gib es nur Leuten, denen du vertraust. Von selbst wird nichts gesendet.',
+      body: 'Schreib denen, von denen du Lockstep hast, was du gemacht und was du gesehen hast. In „lockstep.log“ steht, was die App getan hat, und nichts von dem, was ihr schreibt. Ist die App abgestürzt, liegt im Ordner „crashes“ ein Abbild dieses Moments. Darin können Worte aus einer Unterhaltung stehen: Gib es nur Leuten, denen du vertraust. Von selbst wird nichts gesendet.',
       show: 'Dateien zeigen',
     },
     bug: {
       title: 'Lockstep muss beendet werden',
-      words:
-        'In Lockstep ist etwas schiefgegangen, und Weitermachen könnte deiner Gruppe schaden. Was du gesendet hast, ist sicher. Starte es neu, dann geht es weiter.',
+      body: 'In Lockstep ist etwas schiefgegangen, und Weitermachen könnte deiner Gruppe schaden. Was du gesendet hast, ist sicher. Starte es neu, dann geht es weiter.',
       log: (file: string) => `Einzelheiten stehen hier:\n${file}`,
     },
     data: {

@@ -24,11 +24,11 @@ export const conversation = {
       'Das ist zu viel zum Kopieren. „Exportieren …“ im Menü der Gruppe speichert die ganze Unterhaltung.',
     emptyAlone: {
       title: 'Deine Gruppe ist bereit',
-      words: 'Noch ist niemand sonst dabei.',
+      body: 'Noch ist niemand sonst dabei.',
     },
     empty: {
       title: 'Sag Hallo',
-      words: 'Noch hat niemand etwas gesagt. Alle in der Gruppe lesen, was du hier schreibst.',
+      body: 'Noch hat niemand etwas gesagt. Alle in der Gruppe lesen, was du hier schreibst.',
     },
   },
 
@@ -151,7 +151,7 @@ export const conversation = {
             one: '1 Nachricht löschen?',
             other: `${count(messages)} Nachrichten löschen?`,
           }),
-    words: (messages: number) =>
+    body: (messages: number) =>
       plural(messages, {
         one: 'Sie verschwindet von den Computern aller Mitglieder, für immer.',
         other: 'Sie verschwinden von den Computern aller Mitglieder, für immer.',
@@ -167,8 +167,7 @@ export const conversation = {
 
   hiding: {
     title: 'Diese Nachricht ausblenden?',
-    words:
-      'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
+    body: 'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
     stays: (author: string) =>
       `Sie bleibt auf den Computern aller Mitglieder, bis ${author} sie löscht.`,
     older: (names: readonly string[]) =>
@@ -265,7 +264,7 @@ export const conversation = {
     lost: (name: string) => `Füg ${name} noch einmal hinzu`,
     many: {
       title: (files: number) => `${count(files)} Dateien hinzufügen?`,
-      words: (bytes: number) =>
+      body: (bytes: number) =>
         `Zusammen haben sie ${fileSize(bytes)}. Jede wird eine eigene Nachricht, die alle hier bekommen.`,
       add: 'Hinzufügen',
       count: (files: number) => `${count(files)} Dateien`,
@@ -302,8 +301,7 @@ export const conversation = {
     free: 'Von diesem Computer entfernen',
     last: {
       title: 'Die letzte Kopie entfernen?',
-      words:
-        'Von den anderen, die da sind, hat niemand diese Datei, oder nur jemand, der gerade erst dazugekommen ist. Wenn du sie entfernst, kann sie vielleicht niemand mehr laden.',
+      body: 'Von den anderen, die da sind, hat niemand diese Datei, oder nur jemand, der gerade erst dazugekommen ist. Wenn du sie entfernst, kann sie vielleicht niemand mehr laden.',
       keep: 'Behalten',
       remove: 'Entfernen',
     },

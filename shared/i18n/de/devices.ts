@@ -118,8 +118,7 @@ export const devices = {
       button: 'Abmelden …',
       label: (name: string) => `${name} abmelden`,
       title: (name: string) => `„${name}“ abmelden?`,
-      words:
-        'Es wird aus all deinen Gruppen ausgeschlossen und bekommt nichts Neues mehr. Was darauf gespeichert ist, bleibt dort. Eine Rettungsdatei, die es erstellt oder benutzt hat, wird ungültig.',
+      body: 'Es wird aus all deinen Gruppen ausgeschlossen und bekommt nichts Neues mehr. Was darauf gespeichert ist, bleibt dort. Eine Rettungsdatei, die es erstellt oder benutzt hat, wird ungültig.',
       invites: (invites: number) =>
         plural(invites, {
           one: 'Seine offene Einladung endet.',
@@ -135,8 +134,7 @@ export const devices = {
     move: {
       button: 'Dieses Gerät abmelden …',
       title: 'Dieses Gerät abmelden?',
-      words:
-        'Es verlässt jede Gruppe, sobald ein anderer deiner Computer alles hat, und löscht seine Kopie. Du bleibst in deinen Gruppen. Dateien, die nur dieses Gerät hat, gehen verloren. Öffne die wichtigen also vorher auf dem anderen.',
+      body: 'Es verlässt jede Gruppe, sobald ein anderer deiner Computer alles hat, und löscht seine Kopie. Du bleibst in deinen Gruppen. Dateien, die nur dieses Gerät hat, gehen verloren. Öffne die wichtigen also vorher auf dem anderen.',
       confirm: 'Dieses Gerät abmelden',
       waiting: (groups: readonly string[]) =>
         `Dieses Gerät meldet sich ab. Lass es an, bis ein anderer deiner Computer alles aus ${and(groups)} hat und deine neuesten Dateien dort geladen sind.`,

@@ -28,7 +28,7 @@ export const direct = {
     isGone: 'Diese Einladung gilt nicht mehr.',
     empty: {
       title: (name: string) => `Du und ${name}`,
-      words: 'Nur ihr beide könnt diesen Chat lesen.',
+      body: 'Nur ihr beide könnt diesen Chat lesen.',
     },
     pushed: { invited: 'Möchte dir schreiben', accepted: 'Hat deinen Chat angenommen' },
     left: {
@@ -43,7 +43,7 @@ export const direct = {
     leave: 'Chat löschen …',
     leaving: {
       title: (name: string) => `Den Chat mit ${name} löschen?`,
-      words: 'Du verlässt ihn, und er wird von diesem Computer gelöscht. Die andere Kopie bleibt.',
+      body: 'Du verlässt ihn, und er wird von diesem Computer gelöscht. Die andere Kopie bleibt.',
       stay: 'Behalten',
       leave: 'Löschen',
     },

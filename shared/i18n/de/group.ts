@@ -49,8 +49,7 @@ export const group = {
 
   leaving: {
     title: (group: string) => `${group} verlassen?`,
-    words:
-      'Die Unterhaltung wird von diesem Computer gelöscht. Die anderen behalten ihre. Um zurückzukommen, brauchst du eine neue Einladung.',
+    body: 'Die Unterhaltung wird von diesem Computer gelöscht. Die anderen behalten ihre. Um zurückzukommen, brauchst du eine neue Einladung.',
     unheard:
       'Gerade ist niemand online, der es mitbekommt. Für die anderen bleibst du dann Mitglied. Wenn sie es wissen sollen, bleib, bis jemand online ist.',
     last: 'Außer dir ist niemand in der Gruppe. Die Unterhaltung ist dann für immer weg.',
@@ -60,8 +59,7 @@ export const group = {
     leave: 'Verlassen',
     removed: {
       title: (group: string) => `${group} vergessen?`,
-      words:
-        'Die Unterhaltung wird von diesem Computer gelöscht. Du kannst sie dann nicht mehr lesen.',
+      body: 'Die Unterhaltung wird von diesem Computer gelöscht. Du kannst sie dann nicht mehr lesen.',
       stay: 'Behalten',
       leave: 'Vergessen',
     },
@@ -78,8 +76,7 @@ export const group = {
 
   comparing: {
     title: 'Sind sie es wirklich?',
-    words:
-      'Alle in der Gruppe sehen hier denselben Code. Lest ihn euch vor, am Telefon oder nebeneinander. Ist er gleich, dann sind alle die, für die ihr sie haltet.',
+    body: 'Alle in der Gruppe sehen hier denselben Code. Lest ihn euch vor, am Telefon oder nebeneinander. Ist er gleich, dann sind alle die, für die ihr sie haltet.',
     digits: 'Der Code in Ziffern',
     inWords: 'Dasselbe in englischen Wörtern',
     different:
@@ -92,8 +89,7 @@ export const group = {
   fork: {
     offer: 'Und wenn sie nie zurückkommen?',
     title: (names: string) => `Ohne ${names} weitermachen?`,
-    words:
-      'Mach das nur, wenn sie nie mehr zurückkommen. Nachrichten bekommen dann wieder Nummern, und nichts von der Unterhaltung geht verloren. Wer später doch noch auftaucht, kann dann mitkommen.',
+    body: 'Mach das nur, wenn sie nie mehr zurückkommen. Nachrichten bekommen dann wieder Nummern, und nichts von der Unterhaltung geht verloren. Wer später doch noch auftaucht, kann dann mitkommen.',
     goOn: 'Weitermachen',
     without: (by: string | null) =>
       `${by === null ? 'Die Gruppe hat' : `${by} hat mit der Gruppe`} weitergemacht, während du weg warst. Komm mit: Nichts geht verloren, und was du geschrieben hast, wird gesendet.`,
@@ -125,7 +121,7 @@ export const group = {
     remove: 'Entfernen …',
     removing: {
       title: (name: string) => `${name} entfernen?`,
-      words: (name: string) =>
+      body: (name: string) =>
         `${name} behält, was schon da ist, und bekommt nichts Neues. Der Einladungslink von ${name} gilt nicht mehr: Wer ihn noch braucht, bekommt einen neuen.`,
       endInvites: 'Auch alle anderen offenen Einladungen beenden',
       endInvitesHint: (name: string) =>

@@ -122,7 +122,7 @@ export const mailbox = {
         `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       ended: {
         title: 'Diese Einladung gilt nicht mehr',
-        words: (by: string) =>
+        body: (by: string) =>
           `Sie ist abgelaufen oder wurde zurückgenommen. Bitte ${by || 'die Person, von der sie kommt,'} um eine neue.`,
         ask: 'Um eine neue bitten',
         toSend: 'Deine Einladung zu Lockstep gilt nicht mehr. Schickst du mir eine neue?',

@@ -6,7 +6,7 @@ const { and, count, moment } = grammarOf('de');
 
 const notInvited = {
   title: 'Die Gruppe hat dich nicht aufgenommen',
-  words: 'Deine Einladung gilt nicht mehr. Bitte um eine neue, und tritt neu bei.',
+  body: 'Deine Einladung gilt nicht mehr. Bitte um eine neue, und tritt neu bei.',
   short: 'Die Einladung gilt nicht mehr',
 };
 
@@ -28,28 +28,27 @@ export const onboarding = {
   start: {
     first: {
       title: 'Ein Chat, der eurer Gruppe gehört',
-      words: 'Du brauchst kein Konto. Was du schreibst, ist nur auf den Computern deiner Gruppe.',
+      body: 'Du brauchst kein Konto. Was du schreibst, ist nur auf den Computern deiner Gruppe.',
     },
     invite: {
       title: 'Einer Gruppe beitreten',
-      words: 'Füge den Link ein, den du bekommen hast, oder die ganze Nachricht, in der er steht.',
+      body: 'Füge den Link ein, den du bekommen hast, oder die ganze Nachricht, in der er steht.',
       button: 'Beitreten',
       door: 'Ich habe eine Einladung',
     },
     invited: {
       title: 'Du bist eingeladen',
-      words: 'Wähl den Namen, den die anderen sehen.',
+      body: 'Wähl den Namen, den die anderen sehen.',
     },
     start: {
       title: 'Gruppe gründen',
-      words: 'Die anderen kannst du gleich danach einladen.',
+      body: 'Die anderen kannst du gleich danach einladen.',
       button: 'Gründen',
       door: 'Gruppe gründen',
     },
     address: {
       title: 'Über eine Adresse beitreten',
-      words:
-        'Dafür liest dir jemand aus der Gruppe eine Adresse und einen Code vor. Beides steht dort in Lockstep unter „Einladen“.',
+      body: 'Dafür liest dir jemand aus der Gruppe eine Adresse und einen Code vor. Beides steht dort in Lockstep unter „Einladen“.',
       button: 'Beitreten',
       door: 'Über eine Adresse beitreten',
     },
@@ -196,7 +195,7 @@ export const onboarding = {
 
   joining: {
     title: 'Du trittst bei …',
-    words: 'Lockstep sucht jemanden aus der Gruppe.',
+    body: 'Lockstep sucht jemanden aus der Gruppe.',
     noAnswer: 'Noch antwortet niemand aus der Gruppe',
     inList: 'Wartet auf den Beitritt',
     almostIn: 'Fast geschafft',
@@ -220,7 +219,7 @@ export const onboarding = {
       title: 'Du brauchst eine andere Einladung',
       inList: 'Braucht eine neue Einladung',
       paste: 'Füge hier die neue Einladung ein',
-      words: (by: string) =>
+      body: (by: string) =>
         `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Bitte um eine neue, und füge sie unten ein.`,
       copy: 'Nachricht dafür kopieren',
       toSend:
@@ -228,12 +227,11 @@ export const onboarding = {
     },
     mayClose: {
       title: 'Du kannst dieses Fenster schließen',
-      words:
-        'Lockstep wartet, solange dein Computer wach ist, und benachrichtigt dich, wenn du dabei bist.',
+      body: 'Lockstep wartet, solange dein Computer wach ist, und benachrichtigt dich, wenn du dabei bist.',
     },
     mayMinimise: {
       title: 'Lass Lockstep offen',
-      words: 'Du kannst das Fenster minimieren. Lockstep benachrichtigt dich, wenn du dabei bist.',
+      body: 'Du kannst das Fenster minimieren. Lockstep benachrichtigt dich, wenn du dabei bist.',
     },
     afterRestart: 'Lockstep mit diesem Computer starten',
     elseByHand: 'Sonst musst du Lockstep nach einem Neustart wieder öffnen.',
@@ -273,19 +271,17 @@ export const onboarding = {
     tryAgain: 'Noch einmal versuchen',
     broken: {
       title: 'Das kann nicht angezeigt werden',
-      words: 'Das ist unser Fehler. Nichts ist verloren, und deine Gruppe läuft weiter.',
+      body: 'Das ist unser Fehler. Nichts ist verloren, und deine Gruppe läuft weiter.',
       again: 'Noch einmal anzeigen',
     },
     notLoaded: {
-      words:
-        'Ein Teil von Lockstep wurde nicht geladen, vielleicht nach einem Update oder ohne Verbindung. Prüf die Verbindung, und lade Lockstep dann neu. Deine Entwürfe bleiben erhalten.',
+      body: 'Ein Teil von Lockstep wurde nicht geladen, vielleicht nach einem Update oder ohne Verbindung. Prüf die Verbindung, und lade Lockstep dann neu. Deine Entwürfe bleiben erhalten.',
       again: 'Neu laden',
     },
     brokenRow: 'Das kann nicht angezeigt werden.',
     away: {
       title: 'Du bist jetzt weg',
-      words:
-        'Alles bleibt auf diesem Computer. Öffne die Gruppe wieder, und du machst da weiter, wo du aufgehört hast.',
+      body: 'Alles bleibt auf diesem Computer. Öffne die Gruppe wieder, und du machst da weiter, wo du aufgehört hast.',
     },
     openAgain: 'Wieder öffnen',
     joinAgain: 'Neu beitreten …',
@@ -295,8 +291,7 @@ export const onboarding = {
   endings: {
     INVITE_USED: {
       title: 'Die Gruppe hat dich nicht aufgenommen',
-      words:
-        'Andere waren mit derselben Einladung schneller. Bitte um eine neue, und tritt neu bei.',
+      body: 'Andere waren mit derselben Einladung schneller. Bitte um eine neue, und tritt neu bei.',
       short: 'Die Einladung ist aufgebraucht',
     },
     INVITE_EXPIRED: notInvited,
@@ -304,48 +299,42 @@ export const onboarding = {
     NOT_INVITED: notInvited,
     CORRUPT: {
       title: 'Die Unterhaltung auf diesem Computer ist beschädigt',
-      words:
-        'Die anderen haben sie noch ganz. Bitte sie um eine neue Einladung, und sie ist wieder da.',
+      body: 'Die anderen haben sie noch ganz. Bitte sie um eine neue Einladung, und sie ist wieder da.',
       short: 'Die Daten sind beschädigt',
     },
     DISK: {
       title: 'Dieser Computer kann nichts mehr speichern',
-      words:
-        'Schaff Platz auf der Festplatte, und öffne dann die Gruppe wieder. Nichts von dem, was du gesendet hast, ist verloren.',
+      body: 'Schaff Platz auf der Festplatte, und öffne dann die Gruppe wieder. Nichts von dem, was du gesendet hast, ist verloren.',
       short: 'Die Festplatte nimmt nichts mehr an',
     },
     INCOMPLETE: {
       title: 'Ein Teil von Lockstep lässt sich nicht laden',
-      words:
-        'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Linux muss so neu sein wie Debian 12 oder Ubuntu 22.04. Verloren ist nichts.',
+      body: 'Er fehlt, oder ein Virenscanner lässt ihn nicht zu. Erlaube ihn dort, oder installiere Lockstep neu, und öffne dann die Gruppe. Linux muss so neu sein wie Debian 12 oder Ubuntu 22.04. Verloren ist nichts.',
       short: 'Ein Teil von Lockstep fehlt',
     },
     gone: {
       title: 'Die Daten dieser Gruppe sind nicht mehr auf diesem Computer',
-      words:
-        'Jemand hat sie gelöscht oder verschoben, oder ihr Laufwerk ist nicht mehr da. Hol sie zurück, und öffne dann die Gruppe wieder. Sind sie verloren, dann bitte die anderen um eine neue Einladung.',
+      body: 'Jemand hat sie gelöscht oder verschoben, oder ihr Laufwerk ist nicht mehr da. Hol sie zurück, und öffne dann die Gruppe wieder. Sind sie verloren, dann bitte die anderen um eine neue Einladung.',
       short: 'Ihre Daten sind weg',
     },
     DATA_IN_USE: {
       title: 'Diese Gruppe ist in einem anderen Programm geöffnet',
-      words: 'Schließ sie dort, und öffne sie dann hier.',
+      body: 'Schließ sie dort, und öffne sie dann hier.',
       short: 'In einem anderen Programm geöffnet',
     },
     ID_IN_USE: {
       title: 'Du bist zweimal da',
-      words:
-        'Eine Kopie dieser Gruppe ist auf einem anderen Computer geöffnet. Schließ sie dort, und öffne sie dann hier.',
+      body: 'Eine Kopie dieser Gruppe ist auf einem anderen Computer geöffnet. Schließ sie dort, und öffne sie dann hier.',
       short: 'Auf einem anderen Computer geöffnet',
     },
     VERSION: {
       title: 'Diese Gruppe braucht ein neueres Lockstep',
-      words:
-        'Eine neuere Version hat sie auf diesem Computer schon geöffnet. Aktualisiere Lockstep, und öffne dann die Gruppe wieder.',
+      body: 'Eine neuere Version hat sie auf diesem Computer schon geöffnet. Aktualisiere Lockstep, und öffne dann die Gruppe wieder.',
       short: 'Braucht ein neueres Lockstep',
     },
     other: {
       title: 'Diese Gruppe wurde angehalten',
-      words: 'Was gesagt wurde, bleibt auf diesem Computer.',
+      body: 'Was gesagt wurde, bleibt auf diesem Computer.',
       short: 'Nicht geöffnet',
     },
   },

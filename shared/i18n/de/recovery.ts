@@ -70,8 +70,7 @@ export const recovery = {
       notice:
         'Nachrichten bekommen keine Nummern, weil die Gruppe noch mit deinem abgemeldeten Gerät rechnet.',
       title: 'Ohne dein abgemeldetes Gerät weitermachen?',
-      words:
-        'Nachrichten bekommen wieder ihre Nummern, und von der Unterhaltung geht nichts verloren. Die anderen Mitglieder werden gefragt, ob sie mitkommen: Ein Klick genügt.',
+      body: 'Nachrichten bekommen wieder ihre Nummern, und von der Unterhaltung geht nichts verloren. Die anderen Mitglieder werden gefragt, ob sie mitkommen: Ein Klick genügt.',
       goOn: 'Weitermachen …',
     },
     copy: {

@@ -42,7 +42,7 @@ export const touch = {
     },
     keepOpen: {
       title: 'Lass diese Seite offen',
-      words: 'Lockstep kann nur warten, solange die Seite zu sehen ist.',
+      body: 'Lockstep kann nur warten, solange die Seite zu sehen ist.',
     },
   },
 };

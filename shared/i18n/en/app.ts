@@ -4,7 +4,7 @@ import { grammarOf, sentence } from '../grammar.ts';
 const { and, count, fileSize, plural } = grammarOf('en-GB');
 
 export const app = {
-  words: {
+  common: {
     cancel: 'Cancel',
     close: 'Close',
     copied: 'Copied',
@@ -166,8 +166,7 @@ export const app = {
       'Phones in this group only get notifications while a computer is on. Lockstep can keep this one awake.',
     accept: 'Stay online day and night',
     title: 'A computer that is always on',
-    words:
-      'Messages go from computer to computer, so somebody else has to be online for yours to go out. If one computer of the group is always on, it takes every message and hands it on later. Then you need not be online at the same time.',
+    body: 'Messages go from computer to computer, so somebody else has to be online for yours to go out. If one computer of the group is always on, it takes every message and hands it on later. Then you need not be online at the same time.',
     others: [
       {
         what: 'An old laptop',
@@ -234,7 +233,7 @@ export const app = {
         one: `1 message in ${and(groups)} has not been sent yet.`,
         other: `${count(messages)} messages in ${and(groups)} have not been sent yet.`,
       }),
-    words: 'For that, somebody else of the group has to be online while Lockstep runs.',
+    body: 'For that, somebody else of the group has to be online while Lockstep runs.',
     keepRunning: 'Keep running',
     close: (messages: number) =>
       plural(messages, {
@@ -253,7 +252,7 @@ export const app = {
           one: `Nobody else has 1 of your files in ${and(groups)} yet.`,
           other: `Nobody else has ${count(files)} of your files in ${and(groups)} yet.`,
         }),
-      words: 'Your files go out only while Lockstep runs on this computer.',
+      body: 'Your files go out only while Lockstep runs on this computer.',
       close: 'Close anyway',
     },
     /** Open invitations that no other member could admit. */
@@ -322,14 +321,12 @@ export const app = {
   failures: {
     report: {
       question: 'What helps to find a fault',
-      words:
-        'Tell those from whom you have Lockstep what you did and what you saw. “lockstep.log” says what the app did, and nothing of what you write. If the app has crashed, the folder “crashes” has a picture of that moment. Words of a conversation may stand in it, so give it only to people you trust. Nothing is sent by itself.',
+      body: 'Tell those from whom you have Lockstep what you did and what you saw. “lockstep.log” says what the app did, and nothing of what you write. If the app has crashed, the folder “crashes” has a picture of that moment. Words of a conversation may stand in it, so give it only to people you trust. Nothing is sent by itself.',
       show: 'Show the files',
     },
     bug: {
       title: 'Lockstep has to close',
-      words:
-        'Something went wrong inside Lockstep, and going on could harm your group. What you have sent is safe. Start it again to go on.',
+      body: 'Something went wrong inside Lockstep, and going on could harm your group. What you have sent is safe. Start it again to go on.',
       log: (file: string) => `The log has the details:\n${file}`,
     },
     data: {

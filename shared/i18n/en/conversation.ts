@@ -24,11 +24,11 @@ export const conversation = {
       'That is too much to copy. “Export…” in the group’s menu saves the whole conversation.',
     emptyAlone: {
       title: 'Your group is ready',
-      words: 'Nobody else is in it yet.',
+      body: 'Nobody else is in it yet.',
     },
     empty: {
       title: 'Say hello',
-      words: 'Nothing has been said yet. Everybody in the group reads what you write here.',
+      body: 'Nothing has been said yet. Everybody in the group reads what you write here.',
     },
   },
 
@@ -154,7 +154,7 @@ export const conversation = {
             one: 'Delete 1 message?',
             other: `Delete ${count(messages)} messages?`,
           }),
-    words: (messages: number) =>
+    body: (messages: number) =>
       plural(messages, {
         one: 'It will be gone from the computers of all members, for good.',
         other: 'They will be gone from the computers of all members, for good.',
@@ -172,8 +172,7 @@ export const conversation = {
   /** Moderation: admins can hide other members' messages. */
   hiding: {
     title: 'Hide this message?',
-    words:
-      'Nobody in the group sees it any more. Everybody sees that you have hidden it, and every admin can show it again.',
+    body: 'Nobody in the group sees it any more. Everybody sees that you have hidden it, and every admin can show it again.',
     stays: (author: string) =>
       `It stays on the computers of all members until ${author} deletes it.`,
     older: (names: readonly string[]) =>
@@ -276,7 +275,7 @@ export const conversation = {
     lost: (name: string) => `Add ${name} again`,
     many: {
       title: (files: number) => `Add ${count(files)} files?`,
-      words: (bytes: number) =>
+      body: (bytes: number) =>
         `Together they have ${fileSize(bytes)}. Each becomes a message of its own, which everybody here gets.`,
       add: 'Add them',
       count: (files: number) => `${count(files)} files`,
@@ -313,8 +312,7 @@ export const conversation = {
     free: 'Remove from this computer',
     last: {
       title: 'Remove the last copy?',
-      words:
-        'Nobody else who is here has this file, or only somebody who has just joined. If you remove it, perhaps nobody can fetch it any more.',
+      body: 'Nobody else who is here has this file, or only somebody who has just joined. If you remove it, perhaps nobody can fetch it any more.',
       keep: 'Keep it',
       remove: 'Remove it',
     },

@@ -109,8 +109,7 @@ export const devices = {
       button: 'Retire…',
       label: (name: string) => `Retire ${name}`,
       title: (name: string) => `Retire “${name}”?`,
-      words:
-        'It is shut out of all your groups, and gets nothing new. What is stored on it stays there. A recovery file that it has made or used stops working.',
+      body: 'It is shut out of all your groups, and gets nothing new. What is stored on it stays there. A recovery file that it has made or used stops working.',
       invites: (invites: number) =>
         plural(invites, {
           one: 'Its open invitation ends.',
@@ -125,8 +124,7 @@ export const devices = {
     move: {
       button: 'Retire this device…',
       title: 'Retire this device?',
-      words:
-        'It leaves each group as soon as another of your computers has everything, and deletes its own copy. You stay in your groups. Files that only this device has are lost, so open those that you need on the other one first.',
+      body: 'It leaves each group as soon as another of your computers has everything, and deletes its own copy. You stay in your groups. Files that only this device has are lost, so open those that you need on the other one first.',
       confirm: 'Retire this device',
       waiting: (groups: readonly string[]) =>
         `This device is retiring. Keep it on until another of your computers has caught up with ${and(groups)}, and your newest files there are downloaded.`,

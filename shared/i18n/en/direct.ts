@@ -29,7 +29,7 @@ export const direct = {
     isGone: 'This invitation is no longer valid.',
     empty: {
       title: (name: string) => `You and ${name}`,
-      words: 'Only the two of you can read this chat.',
+      body: 'Only the two of you can read this chat.',
     },
     /** In a push or the group list, below the other person's name. At most 64 characters. */
     pushed: { invited: 'Would like to write to you', accepted: 'Has accepted your chat' },
@@ -45,7 +45,7 @@ export const direct = {
     leave: 'Delete chat…',
     leaving: {
       title: (name: string) => `Delete the chat with ${name}?`,
-      words: 'You leave it, and it is deleted from this computer. The other copy stays.',
+      body: 'You leave it, and it is deleted from this computer. The other copy stays.',
       stay: 'Keep it',
       leave: 'Delete',
     },

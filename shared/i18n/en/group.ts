@@ -51,8 +51,7 @@ export const group = {
 
   leaving: {
     title: (group: string) => `Leave ${group}?`,
-    words:
-      'The conversation is deleted from this computer. The others keep theirs. To come back you need a new invitation.',
+    body: 'The conversation is deleted from this computer. The others keep theirs. To come back you need a new invitation.',
     unheard:
       'No other member is online to notice, so the others will go on seeing you as a member. Stay until one of them is online if they should know.',
     last: 'Nobody else is in it, so the conversation will be gone for good.',
@@ -63,7 +62,7 @@ export const group = {
     /** Shown to a member whom an admin has removed. */
     removed: {
       title: (group: string) => `Forget ${group}?`,
-      words: 'The conversation is deleted from this computer, and you can’t read it any more.',
+      body: 'The conversation is deleted from this computer, and you can’t read it any more.',
       stay: 'Keep it',
       leave: 'Forget it',
     },
@@ -81,8 +80,7 @@ export const group = {
   /** Key verification: all members see the same code if they hold each other's true keys. */
   comparing: {
     title: 'Is it really them?',
-    words:
-      'Everybody in the group sees the same code here. Read it to each other, on the phone or side by side. If it is the same, everybody is who they seem to be.',
+    body: 'Everybody in the group sees the same code here. Read it to each other, on the phone or side by side. If it is the same, everybody is who they seem to be.',
     digits: 'The code in digits',
     inWords: 'The same in English words',
     different:
@@ -96,8 +94,7 @@ export const group = {
   fork: {
     offer: 'What if they never come back?',
     title: (names: string) => `Go on without ${names}?`,
-    words:
-      'Do this only if they never come back. Messages get their numbers again, and nothing of the conversation is lost. Somebody who turns up later is asked to come along.',
+    body: 'Do this only if they never come back. Messages get their numbers again, and nothing of the conversation is lost. Somebody who turns up later is asked to come along.',
     goOn: 'Go on',
     /** `by` is null if this peer does not know who forked the group. */
     without: (by: string | null) =>
@@ -132,7 +129,7 @@ export const group = {
     remove: 'Remove…',
     removing: {
       title: (name: string) => `Remove ${name}?`,
-      words: (name: string) =>
+      body: (name: string) =>
         `${name} keeps what is there now and gets nothing new. The link that they came with stops working: if others still need it, send them a new one.`,
       endInvites: 'End all other open invitations, too',
       endInvitesHint: (name: string) =>

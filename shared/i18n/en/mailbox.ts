@@ -122,7 +122,7 @@ export const mailbox = {
         `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       ended: {
         title: 'This invitation no longer works',
-        words: (by: string) =>
+        body: (by: string) =>
           `It has run out, or was taken back. Ask ${by || 'the person who sent it'} for a new one.`,
         ask: 'Ask for a new one',
         toSend: 'Your invitation to Lockstep no longer works. Could you send me a new one?',

@@ -5,7 +5,7 @@ const { and, count, moment } = grammarOf('en-GB');
 
 const notInvited = {
   title: 'The group has not let you in',
-  words: 'Your invitation does not count any more. Ask for a new one, and join again.',
+  body: 'Your invitation does not count any more. Ask for a new one, and join again.',
   short: 'The invitation does not count',
 };
 
@@ -24,28 +24,27 @@ export const onboarding = {
   start: {
     first: {
       title: 'A chat that belongs to your group',
-      words: 'You need no account. What you write is only on the computers of your group.',
+      body: 'You need no account. What you write is only on the computers of your group.',
     },
     invite: {
       title: 'Join a group',
-      words: 'Paste the link that somebody sent you, or the whole message that it is in.',
+      body: 'Paste the link that somebody sent you, or the whole message that it is in.',
       button: 'Join',
       door: 'I have an invitation',
     },
     invited: {
       title: 'You are invited',
-      words: 'Choose the name that the others will see.',
+      body: 'Choose the name that the others will see.',
     },
     start: {
       title: 'Start a group',
-      words: 'You can invite the others as soon as it is there.',
+      body: 'You can invite the others as soon as it is there.',
       button: 'Start',
       door: 'Start a group',
     },
     address: {
       title: 'Join by address',
-      words:
-        'For this, somebody in the group reads out an address and a code to you. Their Lockstep shows both under “Invite”.',
+      body: 'For this, somebody in the group reads out an address and a code to you. Their Lockstep shows both under “Invite”.',
       button: 'Join',
       door: 'Join by address',
     },
@@ -184,7 +183,7 @@ export const onboarding = {
 
   joining: {
     title: 'Joining…',
-    words: 'Looking for somebody from the group.',
+    body: 'Looking for somebody from the group.',
     noAnswer: 'Nobody from the group answers yet',
     /** Shown below the group's name, in the group list and in the header. */
     inList: 'Waiting to join',
@@ -212,7 +211,7 @@ export const onboarding = {
       title: 'You need another invitation',
       inList: 'Needs a new invitation',
       paste: 'Paste the new invitation here',
-      words: (by: string) =>
+      body: (by: string) =>
         `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. Ask for a new one, and paste it below.`,
       copy: 'Copy a request for a new one',
       toSend:
@@ -220,11 +219,11 @@ export const onboarding = {
     },
     mayClose: {
       title: 'You can close this window',
-      words: 'Lockstep waits while your computer is awake, and notifies you when you are in.',
+      body: 'Lockstep waits while your computer is awake, and notifies you when you are in.',
     },
     mayMinimise: {
       title: 'Leave Lockstep open',
-      words: 'You can minimise this window. Lockstep notifies you when you are in.',
+      body: 'You can minimise this window. Lockstep notifies you when you are in.',
     },
     afterRestart: 'Start Lockstep with this computer',
     elseByHand: 'Without this, open Lockstep again after a restart.',
@@ -270,19 +269,17 @@ export const onboarding = {
     tryAgain: 'Try again',
     broken: {
       title: 'This can’t be shown',
-      words: 'That is our mistake. Nothing is lost, and your group goes on.',
+      body: 'That is our mistake. Nothing is lost, and your group goes on.',
       again: 'Show it again',
     },
     notLoaded: {
-      words:
-        'A part of Lockstep didn’t load, perhaps after an update or without a connection. Check the connection, then load Lockstep again. Your drafts are kept.',
+      body: 'A part of Lockstep didn’t load, perhaps after an update or without a connection. Check the connection, then load Lockstep again. Your drafts are kept.',
       again: 'Load again',
     },
     brokenRow: 'This can’t be shown.',
     away: {
       title: 'You are away now',
-      words:
-        'Everything is kept on this computer. Open the group again to go on where you stopped.',
+      body: 'Everything is kept on this computer. Open the group again to go on where you stopped.',
     },
     openAgain: 'Open again',
     joinAgain: 'Join again…',
@@ -293,7 +290,7 @@ export const onboarding = {
   endings: {
     INVITE_USED: {
       title: 'The group has not let you in',
-      words: 'Others were faster with the same invitation. Ask for a new one, and join again.',
+      body: 'Others were faster with the same invitation. Ask for a new one, and join again.',
       short: 'The invitation was used up',
     },
     INVITE_EXPIRED: notInvited,
@@ -301,45 +298,42 @@ export const onboarding = {
     NOT_INVITED: notInvited,
     CORRUPT: {
       title: 'The conversation on this computer is damaged',
-      words: 'The others still have all of it. Ask them for a new invitation, and it comes back.',
+      body: 'The others still have all of it. Ask them for a new invitation, and it comes back.',
       short: 'Its data is damaged',
     },
     DISK: {
       title: 'This computer can’t store any more',
-      words: 'Make room on its disk, then open the group again. Nothing that you sent is lost.',
+      body: 'Make room on its disk, then open the group again. Nothing that you sent is lost.',
       short: 'The disk refuses to store it',
     },
     INCOMPLETE: {
       title: 'A part of Lockstep can’t be loaded',
-      words:
-        'It is missing, or a virus scanner keeps it out. Allow it there, or install Lockstep again, then open the group. Linux has to be as new as Debian 12 or Ubuntu 22.04. Nothing is lost.',
+      body: 'It is missing, or a virus scanner keeps it out. Allow it there, or install Lockstep again, then open the group. Linux has to be as new as Debian 12 or Ubuntu 22.04. Nothing is lost.',
       short: 'A part of Lockstep is missing',
     },
     gone: {
       title: 'This group’s data is gone from this computer',
-      words:
-        'Somebody has deleted or moved it, or its drive was taken out. Bring it back, then open the group again. If it is lost, ask the others for a new invitation.',
+      body: 'Somebody has deleted or moved it, or its drive was taken out. Bring it back, then open the group again. If it is lost, ask the others for a new invitation.',
       short: 'Its data is gone',
     },
     DATA_IN_USE: {
       title: 'This group is open in another program',
-      words: 'Close it there, then open it here.',
+      body: 'Close it there, then open it here.',
       short: 'Open in another program',
     },
     ID_IN_USE: {
       title: 'You are here twice',
-      words: 'A copy of this group is open on another computer. Close it there, then open it here.',
+      body: 'A copy of this group is open on another computer. Close it there, then open it here.',
       short: 'Open on another computer',
     },
     VERSION: {
       title: 'This group needs a newer Lockstep',
-      words:
-        'A newer version has already opened it on this computer. Update Lockstep, then open the group again.',
+      body: 'A newer version has already opened it on this computer. Update Lockstep, then open the group again.',
       short: 'A newer Lockstep is needed',
     },
     other: {
       title: 'This group had to stop',
-      words: 'What was said is kept on this computer.',
+      body: 'What was said is kept on this computer.',
       short: 'Not open',
     },
   },

@@ -67,8 +67,7 @@ export const recovery = {
     lostVote: {
       notice: 'Messages get no numbers, because the group still counts on your retired device.',
       title: 'Go on without your retired device?',
-      words:
-        'Messages get their numbers again, and nothing of the conversation is lost. The other members are asked to come along, with one click.',
+      body: 'Messages get their numbers again, and nothing of the conversation is lost. The other members are asked to come along, with one click.',
       goOn: 'Go on…',
     },
     copy: {

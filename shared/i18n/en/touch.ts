@@ -36,7 +36,7 @@ export const touch = {
     },
     keepOpen: {
       title: 'Keep this page open',
-      words: 'Lockstep can only wait while the page is on the screen.',
+      body: 'Lockstep can only wait while the page is on the screen.',
     },
   },
 };

@@ -16,7 +16,7 @@ export function CopyLinkButton() {
       aria-live="polite"
       onClick={() => void tryCopyText(location.href).then(setCopied)}
     >
-      {isCopied === null ? copy : isCopied ? t.words.copied : notCopied}
+      {isCopied === null ? copy : isCopied ? t.common.copied : notCopied}
     </button>
   );
 }

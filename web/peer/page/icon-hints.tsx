@@ -18,7 +18,7 @@ export function AddIconHint(props: {
   return (
     <ComposerHint
       Icon={SquarePlus}
-      action={{ words: how, run: install }}
+      action={{ label: how, run: install }}
       onClose={closeInstallOffer}
     >
       {hint}
@@ -28,36 +28,36 @@ export function AddIconHint(props: {
 
 function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
   const [outcome, setOutcome] = useState<string | null>(null);
-  const words = pageTexts().icon;
+  const texts = pageTexts().icon;
   async function copy(): Promise<void> {
     const links = worker.ask({ kind: 'device-links' }) as Promise<DeviceLinks>;
     // Safari writes to the clipboard only during the tap, but takes a promise.
     const blob = links.then(({ text }) => new Blob([text], { type: 'text/plain' }));
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     const { leftOut, text } = await links;
-    const missing = leftOut.length === 0 ? '' : words.leftOut(leftOut.map(sanitizeLine));
-    setOutcome(text === '' ? missing : `${words.copied} ${missing}`);
+    const missing = leftOut.length === 0 ? '' : texts.leftOut(leftOut.map(sanitizeLine));
+    setOutcome(text === '' ? missing : `${texts.copied} ${missing}`);
   }
   return (
     <aside className="page-note page-offer">
       <div className="page-offer-text">
-        <p>{words.why}</p>
+        <p>{texts.why}</p>
         <ol className="page-steps">
-          {words.steps.map((step) => (
+          {texts.steps.map((step) => (
             <li key={step}>{step}</li>
           ))}
         </ol>
         <p role="status">{outcome}</p>
       </div>
       <button type="button" className="button" onClick={closeInstallOffer}>
-        {t.words.close}
+        {t.common.close}
       </button>
       <button
         type="button"
         className="button button-primary"
-        onClick={() => void copy().catch(() => setOutcome(words.notCopied))}
+        onClick={() => void copy().catch(() => setOutcome(texts.notCopied))}
       >
-        {words.copy}
+        {texts.copy}
       </button>
     </aside>
   );

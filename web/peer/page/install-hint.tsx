@@ -94,7 +94,7 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
     if (box.current !== null) observer.observe(box.current);
     return () => observer.disconnect();
   }, [selected]);
-  const action = isExplained ? undefined : { words: accept, run: install };
+  const action = isExplained ? undefined : { label: accept, run: install };
   return (
     <div ref={box}>
       <ComposerHint Icon={SquarePlus} action={action} onClose={closeInstallOffer}>

@@ -25,8 +25,8 @@ export function NotificationPermission({ children, onAccept }: Props) {
     if (settings.notifications === 'off') chooseSettings({ ...settings, notifications: 'all' });
     onAccept();
   };
-  const unasked = state === 'unasked' ? { words: off, action: { words: turnOn, run } } : null;
-  const missing = state === 'blocked' ? { words: blocked, action: null } : unasked;
+  const unasked = state === 'unasked' ? { body: off, action: { label: turnOn, run } } : null;
+  const missing = state === 'blocked' ? { body: blocked, action: null } : unasked;
   return <MissingNotificationPermission value={missing}>{children}</MissingNotificationPermission>;
 }
 
@@ -53,13 +53,13 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const { joining, ...usual } = pageTexts().notifications;
-  const words = { ...usual, ...(isJoining && !isDirect && joining) };
+  const texts = { ...usual, ...(isJoining && !isDirect && joining) };
   const text = {
-    unasked: words.offer,
-    on: words.on,
-    blocked: words.blocked,
-    'needs-home-screen': words.needsHomeScreen,
-    'only-while-open': words.onlyWhileOpen,
+    unasked: texts.offer,
+    on: texts.on,
+    blocked: texts.blocked,
+    'needs-home-screen': texts.needsHomeScreen,
+    'only-while-open': texts.onlyWhileOpen,
   }[state];
   const isLimited = reach !== 'always' && state !== 'blocked' && state !== 'only-while-open';
   const close = (): void => {
@@ -71,12 +71,12 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
     setAccepted({ lastSent });
     onAccept();
   };
-  const action = state === 'unasked' ? { words: words.accept, run: accept } : undefined;
+  const action = state === 'unasked' ? { label: texts.accept, run: accept } : undefined;
   return (
     <Banner kind="notifications">
       <ComposerHint Icon={Bell} action={action} onClose={close}>
         {text}
-        {isLimited && <small className="page-note-limit"> {words.limits[reach]}</small>}
+        {isLimited && <small className="page-note-limit"> {texts.limits[reach]}</small>}
       </ComposerHint>
     </Banner>
   );

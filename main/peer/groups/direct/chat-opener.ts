@@ -22,7 +22,7 @@ export interface ChatOpenerDeps {
 }
 
 export function nameOf(person: PersonKey, status: PeerStatus): string {
-  return currentDevicesOf(person, status)[0]?.name ?? t.words.somebody;
+  return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
 }
 
 export async function foundChat(

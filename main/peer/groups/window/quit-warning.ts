@@ -25,14 +25,14 @@ export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuest
   const { close, keepRunning, question } = t.closing;
   if (messages[0] > 0) {
     const isByMail = groups.every((group) => group.messages === 0 || group.isByMail === true);
-    const words = isByMail ? t.mailbox.closing : t.closing.words;
+    const words = isByMail ? t.mailbox.closing : t.closing.body;
     const detail = files[0] > 0 ? `${words} ${t.closing.files.question(...files)}` : words;
     return { message: question(...messages), detail, buttons: [keepRunning, close(messages[0])] };
   }
   if (files[0] === 0) return null;
   return {
     message: t.closing.files.question(...files),
-    detail: t.closing.files.words,
+    detail: t.closing.files.body,
     buttons: [keepRunning, t.closing.files.close],
   };
 }
