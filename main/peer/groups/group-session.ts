@@ -5,7 +5,6 @@
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type {
-  ChatColours,
   FormError,
   GroupCard,
   GroupPhase,
@@ -23,7 +22,7 @@ import {
   requiresRejoin,
   type PersonKey,
 } from '../../../shared/model.ts';
-import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
+import { personOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
@@ -31,12 +30,12 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { isDeepEqual } from '../deep-equal.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
 import type { EarlyStore } from '../replica-host/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
 import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
+import { DirectChatState } from './direct-chat-state.ts';
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
 import { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
@@ -83,13 +82,12 @@ export class GroupSession implements GroupHandlers {
   readonly presences: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: GroupMailbox;
+  readonly directChat: DirectChatState;
   readonly #options: GroupSessionOptions;
   readonly #events: EventTranslator;
   /** The user's person; null until the peer is ready. */
   #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
-  /** A direct chat's colours, cached here because the stored join that holds them may be removed first. */
-  #colours: ChatColours | undefined;
   readonly #statusThrottle = new StatusPollThrottle();
   /** Others may have final messages that this peer lacks. */
   #isBehind = true;
@@ -98,6 +96,13 @@ export class GroupSession implements GroupHandlers {
     this.ref = ref;
     this.#options = options;
     this.#events = new EventTranslator(this, options);
+    this.directChat = new DirectChatState(ref, {
+      store: options.store,
+      changed: options.changed,
+      onPartnerLeft: () => {
+        if (this.status !== null) this.#onStatus(this.status);
+      },
+    });
     this.opener = this.#createOpener();
     this.readState = new ReadState(ref, {
       store: options.store,
@@ -226,7 +231,7 @@ export class GroupSession implements GroupHandlers {
       ref: this.ref,
       phase: this.phase,
       stored: this.#stored(),
-      colours: this.#chatColours(),
+      colours: this.directChat.colours,
       status: this.#status,
       conversation: this.conversation,
       invite: this.opener.attempt?.params.inviteLink ?? '',
@@ -328,40 +333,6 @@ export class GroupSession implements GroupHandlers {
     return null;
   }
 
-  notePartnerLeft(): void {
-    this.#options.store.updateGroupLater(this.ref, { hasPartnerLeft: true });
-    this.#options.store.flush();
-    if (this.status !== null) this.#onStatus(this.status);
-  }
-
-  /** Marks a direct chat's partner as departed if a note has said so. The chat's own log may lack the departure. */
-  withKnownDeparture(status: PeerStatus): PeerStatus {
-    if (this.#stored()?.hasPartnerLeft !== true) return status;
-    const own = devicesOf(selfOf(status), status.members);
-    const members = status.members.map((member) =>
-      own.includes(member) ? member : { ...member, departed: true as const },
-    );
-    return { ...status, members };
-  }
-
-  setColours(colours: ChatColours): void {
-    const { changed, store } = this.#options;
-    const isNew = !isDeepEqual(colours, this.#chatColours());
-    const join = store.joins().find(({ ref }) => ref === this.ref);
-    this.#colours = colours;
-    store.updateGroupLater(this.ref, { colours });
-    if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
-    if (isNew) changed();
-  }
-
-  #chatColours(): ChatColours | undefined {
-    const { store } = this.#options;
-    this.#colours ??= (
-      this.#stored() ?? store.joins().find(({ ref }) => ref === this.ref)
-    )?.colours;
-    return this.#colours;
-  }
-
   #topicReadState(): TopicReadState {
     const { muted = [], readIn = {} } = this.#stored() ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
@@ -433,7 +404,7 @@ export class GroupSession implements GroupHandlers {
       onOpened: ({ params }, peer, hasWaited) => {
         this.#onStatus(peer.status());
         // A direct chat was on screen before the admission, and its next message notifies.
-        if (hasWaited && this.#chatColours() === undefined)
+        if (hasWaited && this.directChat.colours === undefined)
           notifier.onAdmitted(this.ref, inviteGroupName(params.inviteLink));
       },
       onFinal: (attempt, entries) => {
@@ -468,7 +439,7 @@ export class GroupSession implements GroupHandlers {
 
   #onStatus(reported: PeerStatus): void {
     this.#noteTurnedAway(reported);
-    const status = this.withKnownDeparture(reported);
+    const status = this.directChat.withKnownDeparture(reported);
     const { changed, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
@@ -496,7 +467,7 @@ export class GroupSession implements GroupHandlers {
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
     const reported = this.#peerIfOpen()?.status();
-    const status = reported && this.withKnownDeparture(reported);
+    const status = reported && this.directChat.withKnownDeparture(reported);
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
   }
 

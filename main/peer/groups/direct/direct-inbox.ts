@@ -97,7 +97,7 @@ export class DirectInbox {
     const isTheirs = finder
       .chatsWith(sender)
       .some((one) => one.id === id && one.state === 'joined');
-    if (isTheirs) chat.group.notePartnerLeft();
+    if (isTheirs) chat.group.directChat.notePartnerLeft();
     // The chat's log may not show yet who the other person is.
     return isTheirs || stateOf(chat) === null ? 'done' : 'later';
   }

@@ -18,7 +18,7 @@ function groupWith(hear, cursor = { from: 1, fork: 'id' }) {
     ref: 'ref',
     phase: { kind: 'open', group: 'id' },
     peer: { latestInstance: peer, status: peer.status },
-    withKnownDeparture: (same) => same,
+    directChat: { withKnownDeparture: (same) => same },
   };
   const heard = [];
   const bus = new NoteBus({

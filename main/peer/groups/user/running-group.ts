@@ -22,7 +22,7 @@ export function runningOf(
 ): RunningGroup | null {
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
-  const status = reported ?? group.withKnownDeparture(handle.status());
+  const status = reported ?? group.directChat.withKnownDeparture(handle.status());
   return { group, id: group.phase.group, peer: handle.latestInstance, status };
 }
 
