@@ -482,7 +482,7 @@ export interface FileState {
   readonly isPlayedOrOwn: boolean;
   /** Other members, online or offline, known to have the complete file. */
   readonly holders: readonly PeerKey[];
-  /** The browsers known to have had the complete file. They are no `holders`, since their storage can vanish. */
+  /** The browsers known to have had the complete file. They don't count as `holders`, since their storage can vanish. */
   readonly browsers?: readonly PeerKey[];
   /** The local user sent the file, no other person has received all of it yet, and no upload has left it on a file server. */
   readonly isUndelivered: boolean;

@@ -1,4 +1,5 @@
 /** Which messages notify, on the desktop and by push: a group's notification level, overridden for a while by a timed mute. */
+import { DAY_MS, HOUR_MS } from './durations.ts';
 import type { NotificationLevel } from './ipc/contract.ts';
 import type { Mention, PersonKey } from './model.ts';
 
@@ -11,7 +12,7 @@ export interface StoredMute {
 }
 
 /** The durations of a timed mute that the app offers, milliseconds. */
-export const MUTE_DURATIONS = { hour: 3_600_000, day: 86_400_000, week: 7 * 86_400_000 } as const;
+export const MUTE_DURATIONS = { hour: HOUR_MS, day: DAY_MS, week: 7 * DAY_MS } as const;
 
 export function isMutedForNow(
   { mutedUntil = 0 }: Pick<StoredMute, 'mutedUntil'>,

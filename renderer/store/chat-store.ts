@@ -440,7 +440,7 @@ interface PageRange {
 }
 
 /**
- * Keeps the pages near the viewport complete by requesting missing rows whenever the conversation changes. This
+ * Pagination: keeps the pages near the viewport complete by requesting missing rows whenever the conversation changes. This
  * recovers from a failed request, from rows that the main process had not read yet, and from a snapshot that lacked
  * them.
  */

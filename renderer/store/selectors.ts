@@ -1,5 +1,6 @@
 /** Selectors for members, names and unread counts. Pure. */
 import { partnerOf } from '../../shared/direct.ts';
+import { DAY_MS } from '../../shared/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
@@ -282,10 +283,10 @@ export function awaitedVoters(status: PeerStatus): string {
 }
 
 /** Absence after which a voter may be gone for good, milliseconds. Long enough to allow for holidays and illness. */
-const LOST_MS = 7 * 86_400_000;
+const LOST_MS = 7 * DAY_MS;
 
 /** With the mailbox, weeks without a quorum are normal. This long without one, the app offers to fork; milliseconds. */
-const WITHOUT_QUORUM_MS = 14 * 86_400_000;
+const WITHOUT_QUORUM_MS = 14 * DAY_MS;
 
 /**
  * The voters missing from the quorum, if none has been seen for {@link LOST_MS}, or with the mailbox, if there has been

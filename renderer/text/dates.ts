@@ -2,6 +2,7 @@
  * Formats dates and times for display. Pure: the caller supplies the clock and the time zone. A timestamp from another
  * peer may be any number, so nothing here throws: an invalid one has no day and is shown as unknown.
  */
+import { DAY_MS } from '../../shared/durations.ts';
 import { locale, t } from '../../shared/i18n/texts.ts';
 import { daysAfter } from './month.ts';
 
@@ -52,7 +53,7 @@ export function formatDay(at: number, now: number): string {
 
 /** A compact form for lists: the time if today, the weekday if this week, else the date. */
 export function formatBrief(at: number, now: number): string {
-  const daysAgo = Math.round((dayOf(now) - dayOf(at)) / 86_400_000);
+  const daysAgo = Math.round((dayOf(now) - dayOf(at)) / DAY_MS);
   if (daysAgo === 0) return formatTime(at);
   const isThisWeek = daysAgo > 0 && daysAgo < 7;
   return inWords(at, isThisWeek ? { weekday: 'short' } : { day: 'numeric', month: 'short' });

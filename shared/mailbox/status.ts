@@ -1,4 +1,5 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
+import { DAY_MS } from '../durations.ts';
 import { isInviteUsable } from '../model.ts';
 import type { Teaser } from './teaser.ts';
 
@@ -112,7 +113,7 @@ export function isOnServer(mail: FileMail | null | undefined): boolean {
 }
 
 /** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
-export const INVITE_GRACE_MS = 3 * 86_400_000;
+export const INVITE_GRACE_MS = 3 * DAY_MS;
 
 /** Whether an invite is usable, or has ended within the grace. */
 export function isUsableWithinGrace(

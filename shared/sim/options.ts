@@ -128,7 +128,7 @@ export interface SimOptions {
   readonly watch: boolean;
   /** Bytes of one message. */
   readonly bodyBytes: number;
-  /** Some of the members that are down at the end stay down, as far as a quorum can spare them. */
+  /** Some of the members that are down at the end stay down, provided the rest still form a quorum. */
   readonly leaveDead: boolean;
   /**
    * With three or more live peers, one connection is never healed, so its two ends communicate through a third peer.

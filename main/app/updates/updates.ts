@@ -3,13 +3,14 @@
  * elsewhere a click opens the release page. The release URL is a build setting; without it no request is made.
  */
 import type { AppUpdater } from 'electron-updater';
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../peer/logger.ts';
 
 /** Delay of the first check, so that it does not slow the startup, milliseconds. */
 const FIRST_MS = 10_000;
-const AGAIN_MS = 86_400_000;
+const AGAIN_MS = DAY_MS;
 const NEWS_LINES = 3;
 
 /** The part of electron-updater that the app calls. */

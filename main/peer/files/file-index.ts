@@ -3,6 +3,7 @@
  * recent ones of up to 100 MB, or all of them on a peer that archives the group's files.
  */
 import { must } from '../../../shared/assert.ts';
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -13,7 +14,7 @@ import { KnownFile } from './known-file.ts';
 
 const AUTO_DOWNLOAD_BYTES_MAX = 100 * 1024 * 1024;
 /** How long after it was sent a file counts as recent. */
-export const RECENT_FILE_MS = 7 * 86_400_000;
+export const RECENT_FILE_MS = 7 * DAY_MS;
 
 export interface IndexedRecord {
   readonly message: Message;

@@ -1,4 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
+import { DAY_MS } from '../../../shared/durations.ts';
 import { staggerMsOf } from '../../../shared/mailbox/planner.ts';
 import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
@@ -29,7 +30,7 @@ const INVITES_MAX = 64;
 /** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
 /** An invite's maker watches it this long after its end, to learn who came too late. Relays keep requests no longer. */
-const OWN_WATCH_MS = 14 * 86_400_000;
+const OWN_WATCH_MS = 14 * DAY_MS;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 /** Other members may be reading a request younger than this at the same moment, so each member handles it after a staggered delay. */

@@ -1,4 +1,5 @@
 /** The joining peer's side of joining by mail: posts its request, reads the teaser, notices a refusal, and authenticates the welcome. */
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -24,7 +25,7 @@ import { TeaserReader } from './teaser/teaser-reader.ts';
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
 /** A request is posted again after this long, because the request or its welcome may have expired. */
-const REPOST_MS = 2 * 86_400_000;
+const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
 /** A member that is online gets this long to answer the request before the inviter's phone is rung. */

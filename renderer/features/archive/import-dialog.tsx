@@ -4,6 +4,7 @@ import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive
 import { readExport } from '../../../shared/archive/read-export.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
 import type { ListedChat } from '../../../shared/archive/telegram.ts';
+import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
@@ -16,7 +17,7 @@ import { useTask } from './use-task.ts';
 import { FileProgress } from './file-progress.tsx';
 
 /** The exporting phone may be in another time zone, or its clock ahead. */
-const CLOCK_SLACK_MS = 2 * 86_400_000;
+const CLOCK_SLACK_MS = 2 * DAY_MS;
 const CHATS_SHOWN = 50;
 
 export function ImportDialog(props: {

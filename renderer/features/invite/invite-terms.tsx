@@ -1,5 +1,6 @@
 /** An invite's use limit and expiry, as a sentence with inline selects. */
 import { useState, type ComponentProps } from 'react';
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { InviteTerms, InviteView } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatSince } from '../../text/dates.ts';
@@ -44,7 +45,7 @@ export function TermsLine(props: {
           <Choice
             label={t.invite.time}
             chosen={until}
-            choices={[...DAYS.map((days) => now + days * 86_400_000), 0]}
+            choices={[...DAYS.map((days) => now + days * DAY_MS), 0]}
             describe={(each) => describeTerms({ until: each, uses }, now).time}
             onChoose={(chosen) => change({ until: chosen })}
           />,

@@ -3,12 +3,13 @@
  * with at least the default limit. If there is none, it is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { DAY_MS } from '../../../shared/durations.ts';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
 /** Default use limit, which has room for a class, and lifetime (milliseconds) of an invite. */
 const DEFAULT_USES = 50;
-const DEFAULT_LIFETIME_MS = 7 * 86_400_000;
+const DEFAULT_LIFETIME_MS = 7 * DAY_MS;
 
 /** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };

@@ -1,6 +1,7 @@
 /** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
 import { LifeBuoy, TriangleAlert } from 'lucide-react';
 import { lazy } from 'react';
+import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -15,7 +16,7 @@ const RestoreDialog = lazy(async () => ({
 }));
 
 /** How long after joining a group the recovery file is offered, milliseconds. A new user has other things to learn, and little to lose. */
-const OFFER_AFTER_MS = 7 * 86_400_000;
+const OFFER_AFTER_MS = 7 * DAY_MS;
 
 export function RecoveryDialog(props: {
   readonly kind: 'recovery' | 'restore';

@@ -1,5 +1,5 @@
 /**
- * Direct chats across the user's groups: begins them, answers invitations, and repairs the state after every change.
+ * Direct messages (DMs) across the user's groups: begins chats, answers invitations, and repairs the state after every change.
  *
  * If two people each begin a chat before they hear of the other's, the one with the lower id wins. The other's founder joins
  * it without a question, sends their messages again there, and leaves their own.

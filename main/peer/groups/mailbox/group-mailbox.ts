@@ -1,4 +1,5 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
+import { DAY_MS } from '../../../../shared/durations.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Answer, GroupArgs, MailboxHandlers } from '../../../../shared/ipc/requests.ts';
@@ -17,7 +18,7 @@ import { checkOwn, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */
-const REPLACEMENT_INTERVAL_MS = 86_400_000;
+const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
 

@@ -2,6 +2,7 @@
  * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, learns of newer groups from their notes, and
  * retires the user's earlier devices, whose votes end with them.
  */
+import { DAY_MS } from '../../../../shared/durations.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { isCurrentMember, isLive, type MemberEntry } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
@@ -20,7 +21,7 @@ import { openRecoveryNote } from './recovery-note.ts';
 import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
 /** A group that never answers keeps the file's secret on this device for this long at most, milliseconds. */
-const RESTORING_MS = 30 * 86_400_000;
+const RESTORING_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
   readonly devices: Pick<OwnDevices, 'joinGroups'>;

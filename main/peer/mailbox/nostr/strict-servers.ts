@@ -1,11 +1,12 @@
 /** The servers that have refused an event for its rate within the last day. Losing the file costs one more refusal. */
 import { files } from '#platform/files';
 import * as v from 'valibot';
+import { DAY_MS } from '../../../../shared/durations.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
 const FILE = 'relay-limits.json';
-const STRICT_MS = 86_400_000;
+const STRICT_MS = DAY_MS;
 /** Each server with the time of its last refusal. */
 const SCHEMA = v.array(v.tuple([v.string(), v.number()]));
 

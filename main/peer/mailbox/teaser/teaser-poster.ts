@@ -1,4 +1,5 @@
 /** The inviter's side of teasers: keeps a current one on the relays for each of this device's open invites. */
+import { DAY_MS } from '../../../../shared/durations.ts';
 import { isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
@@ -20,7 +21,7 @@ import { sealTeaser } from './sealed-teaser.ts';
 /** The newest invites get a teaser. Each costs a token of the relays' rate limit for every change. */
 const INVITES_MAX = 4;
 /** Relays forget, so an unchanged teaser is posted again after this long. */
-const REPOST_MS = 2 * 86_400_000;
+const REPOST_MS = 2 * DAY_MS;
 /** A wake after this long compares the pins' texts too, and retries a failed post. */
 const CHECK_MS = 60_000;
 

@@ -17,7 +17,7 @@ import type { StatusReporter } from '../runtime/status-reporter.ts';
 import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
-/** Bytes: three envelopes at once, and then two a minute, which leaves room for texts even at the strictest relay. */
+/** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
 const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
 /** Pictures beyond this many waiting ones keep only their thumbnail. */
 const WAITING_MAX = 50;
