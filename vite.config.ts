@@ -105,7 +105,7 @@ function programsConfig(folder: string, input: Readonly<Record<string, string>>)
       rolldownOptions: {
         input,
         external: ['electron', 'better-sqlite3'],
-        plugins: [addonsOfDht(), requireExternals('cli')],
+        plugins: [addonsOfDht(), requireExternals('cli'), asciiTemplates()],
         output: {
           format: 'es',
           // Node parses a short, ASCII-only file faster.
@@ -133,6 +133,21 @@ function addonsOfDht(): Plugin {
       if (addon === undefined) return null;
       const file = `${addon}/prebuilds/\${process.platform}-\${process.arch}/${addon}.node`;
       return `module.exports = require(\`${file}\`);`;
+    },
+  };
+}
+
+/**
+ * `charset: 'ascii'` leaves tagged templates alone, and one such character makes Node decode and parse the whole chunk as UTF-16.
+ * Our only tag that sees the escapes is `String.raw`, for regular expressions, in which they mean the same.
+ */
+function asciiTemplates(): Plugin {
+  const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return {
+    name: 'ascii-templates',
+    generateBundle(_options, bundle) {
+      for (const part of Object.values(bundle))
+        if (part.type === 'chunk') part.code = part.code.replaceAll(/[\u0080-\uffff]/g, escape);
     },
   };
 }

@@ -147,10 +147,13 @@ async function start({ cluster, ...side }: Side): Promise<Figures> {
   const peer = cluster.spawnPeer(SINGLE, [], { ...startOf({ cluster, ...side }), joinBy: [] });
   try {
     await peer.event('ready');
-    return {
+    const figures = {
       'start → ready, ms': performance.now() - began,
       'start → ready, processor ms': peer.processorMs,
     };
+    // Otherwise the folder would never get a final entry, unlike any in use.
+    await peer.statusWhere('leading', ({ established }) => established);
+    return figures;
   } finally {
     await peer.quit();
   }
