@@ -207,7 +207,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
-    manager.get(group)?.open?.files.whole(message) ?? null;
+    manager.get(group)?.open?.files.completeFile(message) ?? null;
   guardPage(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.

@@ -107,7 +107,7 @@ const NOTHING_SEEN: AttentionState = {
 
 const NONE_UNSENT: ReadonlySet<MessageId> = new Set();
 
-const NO_PRESENCE: PresenceView = { writing: [], readTo: {}, lastSeen: {}, seenBy: [] };
+const NO_PRESENCE: PresenceView = { typing: [], readTo: {}, lastSeen: {}, seenBy: [] };
 
 const NONE_REFERENCED: ReadonlyMap<MessageId, Row | null> = new Map();
 

@@ -88,7 +88,7 @@ export interface Person {
 
 /** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeTyping({ presence, status }: ChatState): string {
-  const devices = status?.members.filter(({ key }) => presence.writing.includes(key)) ?? [];
+  const devices = status?.members.filter(({ key }) => presence.typing.includes(key)) ?? [];
   const people = [...new Set(devices.map(selfOf))].filter((who) => !isSelf(status, who));
   return people.length === 0
     ? ''

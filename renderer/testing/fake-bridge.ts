@@ -191,7 +191,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getDetails: () => answers.details,
     search: () => answers.found,
     searchAllGroups: () => answers.listing,
-    getSavedMessages: () => answers.listing,
+    getBookmarks: () => answers.listing,
     // In the fixtures, a row's position equals its sequence number.
     findPlace: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),

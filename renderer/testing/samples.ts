@@ -244,7 +244,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     conversation: conversationOf([]),
     pending: [],
     verifiedKeys: [],
-    presence: { writing: [], readTo: {}, lastSeen: {}, seenBy: [] },
+    presence: { typing: [], readTo: {}, lastSeen: {}, seenBy: [] },
     draft: '',
     draftTarget: null,
     unread: null,

@@ -412,7 +412,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     talk(1234, {
       status: status(alone),
       presence: {
-        writing: [],
+        typing: [],
         seenBy: [],
         readTo: { [keyOf(2)]: 1234, [keyOf(3)]: 1190 },
         lastSeen: {

@@ -446,7 +446,7 @@ export interface SearchHit {
 
 /** The other members' presence, as far as they share it. */
 export interface PresenceView {
-  readonly writing: readonly PersonKey[];
+  readonly typing: readonly PersonKey[];
   /** Read receipts: each member's read position. */
   readonly readTo: Readonly<Record<PersonKey, Seq>>;
   /**

@@ -5,7 +5,7 @@ import type { HighlightRange } from '../view/search-text.ts';
 import type { GroupRef } from './contract.ts';
 
 /** Most saved messages, in all groups together. */
-export const SAVED_MAX = 10_000;
+export const BOOKMARKS_MAX = 10_000;
 
 /** Most hits of one search in all groups. */
 export const GROUP_HITS_MAX = 1_000;

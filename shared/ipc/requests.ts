@@ -40,7 +40,7 @@ import type {
 } from './contract.ts';
 import { LINK_ROUTES } from './devices.ts';
 import { draftFile, type StoredDraftFile } from './draft-files.ts';
-import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, SAVED_MAX } from './overview.ts';
+import { EMPTY_LISTING, GROUP_HITS_MAX, type MessageListing, BOOKMARKS_MAX } from './overview.ts';
 import { type NewRecoveryFile, RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from './recovery.ts';
 import {
   draftTarget,
@@ -158,7 +158,7 @@ export const MARK_REQUESTS = {
   archiveGroup: inGroup({ isOn: v.boolean() }, done),
   /** Marks the group as unread, or all of it as read. */
   markUnread: inGroup({ isOn: v.boolean() }, done),
-  /** Adds or removes a bookmark. False if there are `SAVED_MAX` already. */
+  /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
@@ -224,7 +224,7 @@ export const DEVICE_REQUESTS = {
 /** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
-  getSavedMessages: ask({ limit: integer(1, SAVED_MAX) }, (): MessageListing => EMPTY_LISTING),
+  getBookmarks: ask({ limit: integer(1, BOOKMARKS_MAX) }, (): MessageListing => EMPTY_LISTING),
   /** Like `search`, in all groups and with their pending messages; the last written first. */
   searchAllGroups: ask(
     { query: line, limit: integer(1, GROUP_HITS_MAX) },

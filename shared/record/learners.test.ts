@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
 import { LearnerDirectory } from './learners.ts';
-import { BROWSERS, encodeRecord, LEARNER } from './record.ts';
+import { BROWSER_POLICY, encodeRecord, LEARNER } from './record.ts';
 
 const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];
 const admission = messageOf(100, ADMITTER);
@@ -78,7 +78,7 @@ test('the first final record binds an id, until that learner takes another', () 
 test('only an admin forbids learners, with or without a quorum', () => {
   const learners = directory();
   const policy = (by: number, isAllowed: boolean) =>
-    record(by, BROWSERS, encodeBrowserPolicy({ isAllowed }));
+    record(by, BROWSER_POLICY, encodeBrowserPolicy({ isAllowed }));
   learners.applyPending(policy(MIA, false));
   learners.applyCommitted(policy(MIA, false));
   expect(learners.areForbidden).toBe(false);

@@ -82,7 +82,7 @@ import {
   ADMISSION,
   APPOINTMENT,
   BLOB_POINTER,
-  BROWSERS,
+  BROWSER_POLICY,
   CHECKPOINT,
   CLOSING,
   decodeRecord,
@@ -353,7 +353,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
       return as('mailbox-key', decodeMailKeys(content));
     case LEARNER:
       return as('learner', decodeLearner(content));
-    case BROWSERS:
+    case BROWSER_POLICY:
       return as('browsers', decodeBrowserPolicy(content));
     case CHECKPOINT:
       return as('checkpoint', decodeCheckpointRecord(content));

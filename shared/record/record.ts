@@ -98,7 +98,7 @@ export const CHECKPOINT = 82;
 /** Says whether a member is a learner, and binds its id (learner.ts). */
 export const LEARNER = 83;
 /** An admin forbids or allows learners. */
-export const BROWSERS = 84;
+export const BROWSER_POLICY = 84;
 /** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
 export const PUSH = 85;
 /** Like {@link INVITE}, for another device of the author's person. */

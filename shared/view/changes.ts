@@ -176,7 +176,7 @@ export interface FoldedPending {
   /** Keyed by target message, in order. */
   readonly changes: ReadonlyMap<MessageId, readonly MessageChange[]>;
   /** People with a pending admission, keyed by the row that follows it, or by null if none does. */
-  readonly arrivals: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
+  readonly pendingJoins: ReadonlyMap<MessageId | null, readonly PersonKey[]>;
 }
 
 /**
@@ -186,7 +186,7 @@ export interface FoldedPending {
 export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
   const changes = new Map<MessageId, MessageChange[]>();
   const lines: (readonly [PendingMessage, MessageRowContent])[] = [];
-  const arrivals = new Map<MessageId | null, readonly PersonKey[]>();
+  const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PersonKey>();
   let arrived: PersonKey[] = [];
   for (const message of messages) {
@@ -196,7 +196,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'erased':
       case 'unknown':
         lines.push([message, payload]);
-        if (arrived.length > 0) arrivals.set(message.id, arrived);
+        if (arrived.length > 0) pendingJoins.set(message.id, arrived);
         arrived = [];
         break;
       case 'admission':
@@ -247,7 +247,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         assertNever(payload, 'record');
     }
   }
-  if (arrived.length > 0) arrivals.set(null, arrived);
+  if (arrived.length > 0) pendingJoins.set(null, arrived);
   const rows = lines.map(([message, payload]) => {
     const own = changes.get(message.id);
     if (own !== undefined) return pendingRowOf(message, payload, own);
@@ -255,7 +255,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
     unchangedRows.set(message, row);
     return row;
   });
-  return { rows, changes, arrivals };
+  return { rows, changes, pendingJoins };
 }
 
 /** Memoises the rows of messages without changes: thousands may be pending, and each arrival folds them all. */

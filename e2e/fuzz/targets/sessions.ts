@@ -62,7 +62,7 @@ const credentials: Credentials = {
 const shown = credentialsFrame(credentials);
 const others: readonly Credentials[] = [
   { kind: 'invited', admission },
-  { kind: 'caller', signature: admission.signature },
+  { kind: 'join-code', signature: admission.signature },
 ];
 
 function helloOf(publicKey: string): Hello {

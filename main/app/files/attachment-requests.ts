@@ -36,7 +36,7 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
     saveFile: async ({ group, message }) => {
       const open = manager.get(group)?.open ?? null;
       if (open === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
-      const file = open.files.whole(message);
+      const file = open.files.completeFile(message);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
       const path = await askWhereFile(await nameOf(open, message));
       if (path === null) return ok(null);
@@ -58,7 +58,7 @@ export function createAttachmentHandlers(options: AttachmentHandlerOptions): Att
       return ok(null);
     },
     isAnimated: async ({ group, message }) => {
-      const file = manager.get(group)?.open?.files.whole(message) ?? null;
+      const file = manager.get(group)?.open?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
     copyPicture: async ({ height, pixels, width }) => {

@@ -31,7 +31,7 @@ export interface IncomingDeps {
   readonly clocks: ClockMonitor;
   readonly core: CoreRunner;
   readonly diagnostics: Diagnostics;
-  readonly files: Pick<FileSharing, 'linkDown' | 'linkUp' | 'takeFrame'>;
+  readonly files: Pick<FileSharing, 'onDisconnected' | 'onConnected' | 'takeFrame'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
   readonly members: Members;
@@ -50,7 +50,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     groupLearned: (group: Group) => void startup.join(group),
     connected: (peer, features) => {
       members.onConnected(peer, features);
-      files.linkUp(peer);
+      files.onConnected(peer);
       recent.connected(peer, features);
       core.input({ kind: 'link-up', peer });
       clocks.sendTime(peer.id);
@@ -61,7 +61,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     },
     disconnected: (peer, refused) => {
       const key = members.onDisconnected(peer);
-      files.linkDown(peer);
+      files.onDisconnected(peer);
       recent.disconnected(peer);
       if (key !== null) {
         forkOffers.disconnected(key);

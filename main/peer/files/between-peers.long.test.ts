@@ -70,8 +70,8 @@ function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileS
 function link(id: number, files: FileSharing): void {
   const linked = (one: number) => ({ ...memberOf(one), promised: epoch(0, 0), nonce: 0 });
   for (const [other, theirs] of online) {
-    files.linkUp(linked(other));
-    theirs.linkUp(linked(id));
+    files.onConnected(linked(other));
+    theirs.onConnected(linked(id));
   }
   online.set(id, files);
 }
@@ -87,7 +87,7 @@ async function start(id: number, stored = log, quota?: DiskQuota): Promise<FileS
 async function stop(id: number): Promise<void> {
   const files = online.get(id);
   online.delete(id);
-  for (const other of online.values()) other.linkDown(id);
+  for (const other of online.values()) other.onDisconnected(id);
   await files?.close();
 }
 

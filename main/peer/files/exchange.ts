@@ -152,14 +152,14 @@ export class FileExchange {
   }
 
   /** Sends a newly connected peer FIND for the active downloads and for `others`, up to the limit for each. */
-  linkUp({ id, key }: ConnectedPeer, others: readonly string[]): void {
+  onConnected({ id, key }: ConnectedPeer, others: readonly string[]): void {
     this.#peers.set(id, key);
     for (const digest of [this.wanted, others].flatMap((some) => some.slice(0, FINDS_AT_ONCE))) {
       this.#send(id, { kind: 'find', digest });
     }
   }
 
-  linkDown(peer: PeerId): void {
+  onDisconnected(peer: PeerId): void {
     this.#peers.delete(peer);
     this.#uploader.lose(peer);
     for (const download of this.#downloads.values()) {

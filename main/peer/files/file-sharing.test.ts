@@ -126,7 +126,7 @@ test('files that no peer has reserve no quota', async () => {
   const quota = new DiskQuota(() => 40_000_000);
   const files = filesIn({ quota });
   await files.load([]);
-  for (const id of [1, 2]) files.linkUp(linked(id));
+  for (const id of [1, 2]) files.onConnected(linked(id));
   const photo = await photoIn(files);
   files.apply(sends(1, 1, photo));
   files.apply(sends(2, 2, photo));
@@ -160,7 +160,7 @@ test('a file that does not fit does not block an older one', async () => {
 test('FIND is sent at once for a new file, however many are missing', async () => {
   const files = filesIn({});
   await files.load([]);
-  files.linkUp(linked(1));
+  files.onConnected(linked(1));
   const old = Date.now() - 86_400_000;
   for (let n = 3; n < 504; n++) {
     files.apply({ ...sends(n, 1, { ...film, digest: digestOf(n), size: 9 }), sentAt: old });
@@ -178,7 +178,7 @@ test.each([
 ])('a file %s', async (_, authors, areNewcomers, mayGo) => {
   const files = filesIn({ areNewcomers });
   await files.load([]);
-  for (const id of [1, 2]) files.linkUp(linked(id));
+  for (const id of [1, 2]) files.onConnected(linked(id));
   const photo = await photoIn(files);
   for (const author of authors) files.apply(sends(author, author, photo));
   const offered = (await files.files()).map(({ digest }) => digest);

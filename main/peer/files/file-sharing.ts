@@ -536,17 +536,17 @@ export class FileSharing implements QuotaTenant {
     return (await this.#components?.blobs.hasRoom(size)) === true;
   }
 
-  linkUp(peer: ConnectedPeer): void {
+  onConnected(peer: ConnectedPeer): void {
     this.#afterLoad(({ exchange, holders }) => {
       const newestFirst = [...holders.undelivered].sort(
         (a, b) => (this.#index.files.get(b)?.sentAt ?? 0) - (this.#index.files.get(a)?.sentAt ?? 0),
       );
-      exchange.linkUp(peer, newestFirst);
+      exchange.onConnected(peer, newestFirst);
     });
   }
 
-  linkDown(peer: PeerId): void {
-    this.#afterLoad(({ exchange }) => exchange.linkDown(peer));
+  onDisconnected(peer: PeerId): void {
+    this.#afterLoad(({ exchange }) => exchange.onDisconnected(peer));
   }
 
   /** Handles a frame of the file protocol. False if it is malformed, or the peer floods. */

@@ -18,7 +18,7 @@ export async function forwardFile(
     return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   }
   const file = await source.queries.fileOf(message);
-  const whole = source.files.whole(message);
+  const whole = source.files.completeFile(message);
   if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
   return target.files.forward(file, whole, text);
 }

@@ -51,9 +51,9 @@ test('a typing indicator expires if its stop frame is lost', () => {
     remember: () => undefined,
   });
   presences.receive('ben', { kind: 'typing', isTyping: true });
-  expect(presences.view.writing).toEqual(['ben']);
+  expect(presences.view.typing).toEqual(['ben']);
   vi.advanceTimersByTime(6_000);
-  expect(presences.view.writing).toEqual([]);
+  expect(presences.view.typing).toEqual([]);
 });
 
 test('the last-seen state of offline members is persisted', () => {

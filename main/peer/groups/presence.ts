@@ -87,7 +87,7 @@ export class PresenceTracker {
   get view(): Omit<PresenceView, 'seenBy'> {
     const { showReading, showWriting } = this.#options.settings();
     return {
-      writing: showWriting ? [...this.#typing.keys()] : [],
+      typing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
       readOwnTo: showReading ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
       lastSeen: this.#ofEach(({ activeAt, aliveAt, at, holds, storedTo }) => ({

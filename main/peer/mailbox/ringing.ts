@@ -27,7 +27,7 @@ export interface Doorbells {
 export interface Ringing {
   readonly canRing: boolean;
   readonly doorbells: Doorbells;
-  /** Whether a letter is needed just to claim or to release texts. */
+  /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly duty: () => Promise<RingDuty>;
   /** Makes the ring claim for a letter that is about to be signed. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;

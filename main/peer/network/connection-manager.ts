@@ -274,8 +274,8 @@ class ConnectionManager implements Connections {
     this.#outbound.setPeers(members);
   }
 
-  expect(ids: readonly PeerId[]): void {
-    this.#outbound.expect(ids);
+  resetBackoff(ids: readonly PeerId[]): void {
+    this.#outbound.resetBackoff(ids);
   }
 
   addSeed(address: string): void {

@@ -76,7 +76,7 @@ export class TestPeer {
       firstEntryHash: () => options.firstEntryHash ?? null,
       credentials: () => {
         const roots = options.group?.roots;
-        if (roots === undefined) return { kind: 'caller', signature: new Uint8Array(64) };
+        if (roots === undefined) return { kind: 'join-code', signature: new Uint8Array(64) };
         return { kind: 'member', roots, seq: 0, inviteChain: [] };
       },
       forkRefusalFor: () => ({ code: 'NOT_INVITED', message: 'another group' }),

@@ -224,7 +224,7 @@ export interface Connections {
   /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
   readonly setAddresses: (members: readonly Member[]) => void;
   /** Resets the long backoff for these peers, which are known to be up or are needed. */
-  readonly expect: (ids: readonly PeerId[]) => void;
+  readonly resetBackoff: (ids: readonly PeerId[]) => void;
   /** An extra address, `[ID:]HOST:PORT`, dialled until it is connected. This peer's own addresses are ignored. */
   readonly addSeed: (address: string) => void;
   /** Sends the refusal and closes; `disconnected` follows. The peer is then redialled with a long backoff. */

@@ -164,9 +164,9 @@ describe('a peer that stays offline', () => {
 
   test('is dialled at once when it is expected, and often for as long as it is', () => {
     const made = afterAnHour(40);
-    made.expect([7]);
+    made.resetBackoff([7]);
     expect(callsWithin(0)).toEqual(['h7:1']);
-    const expecting = setInterval(() => made.expect([7]), 1_000);
+    const expecting = setInterval(() => made.resetBackoff([7]), 1_000);
     vi.advanceTimersByTime(HOUR_MS);
     expect(callsWithin(5 * REDIAL_MAX_MS).filter((place) => place === 'h7:1')).toHaveLength(5);
     clearInterval(expecting);

@@ -128,19 +128,19 @@ export class Dialler {
   }
 
   /** These peers are up or needed: cancels their long backoff, and restarts their offline time. */
-  expect(ids: readonly PeerId[]): void {
+  resetBackoff(ids: readonly PeerId[]): void {
     for (const id of ids) {
-      this.#expect(this.#peers.get(id));
-      this.#expect(this.#dhtPeers.get(id));
+      this.#resetBackoff(this.#peers.get(id));
+      this.#resetBackoff(this.#dhtPeers.get(id));
     }
   }
 
   /** {@link expect} for all peers and seeds. */
   expectAll(): void {
-    for (const state of this.#states()) this.#expect(state);
+    for (const state of this.#states()) this.#resetBackoff(state);
   }
 
-  #expect(state: DialState | undefined): void {
+  #resetBackoff(state: DialState | undefined): void {
     if (state === undefined) return;
     state.awayMs = 0;
     if (state.isResting) this.#restart(state);

@@ -120,8 +120,8 @@ export class OutboundConnections {
     if (this.#owner.listening() !== null) this.#dialSeed(seed.value);
   }
 
-  expect(ids: readonly PeerId[]): void {
-    this.#dialler.expect(ids);
+  resetBackoff(ids: readonly PeerId[]): void {
+    this.#dialler.resetBackoff(ids);
   }
 
   /** The network has changed: other peers may be reachable now, and seed addresses may lead to other machines. */

@@ -7,7 +7,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import type { Place } from '../../../shared/view/row.ts';
-import { HIDDEN, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
+import { HIDDEN_ROW, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 export const HIDDEN_LAYOUT = `
 CREATE TABLE hidden (message BLOB PRIMARY KEY, by BLOB NOT NULL) STRICT, WITHOUT ROWID;
@@ -25,10 +25,10 @@ export class HiddenTable {
     const id = idBytes(message);
     if (isHidden) {
       this.#run.hide.run(id, keyBytes(author));
-      this.#run.setKind.run(HIDDEN, id, TEXT_ROW);
+      this.#run.setKind.run(HIDDEN_ROW, id, TEXT_ROW);
     } else {
       this.#run.show.run(id);
-      this.#run.setKind.run(TEXT_ROW, id, HIDDEN);
+      this.#run.setKind.run(TEXT_ROW, id, HIDDEN_ROW);
     }
   }
 
@@ -56,7 +56,7 @@ function prepare(db: SqlDatabase) {
     setKind: db.prepare('UPDATE rows SET kind = ? WHERE id = ? AND kind = ?'),
     // The unary plus makes SQLite scan the few new rows instead of all hidden messages.
     apply: db.prepare(
-      `UPDATE rows SET kind = ${HIDDEN}
+      `UPDATE rows SET kind = ${HIDDEN_ROW}
        WHERE place > ? AND kind = ${TEXT_ROW} AND +id IN (SELECT message FROM hidden)`,
     ),
   };

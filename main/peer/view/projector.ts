@@ -25,7 +25,7 @@ import type {
   ViewSource,
 } from './view-messages.ts';
 
-/** Rows per emitted change: a few screens. */
+/** The most rows in one change event: a few screens. */
 const EMITTED_ROWS_MAX = 200;
 
 /** A view that lacks more entries than this is far behind: catching up takes longer than a user should wait. */

@@ -13,7 +13,7 @@ import type { ListsTable } from './lists-table.ts';
 import type { ProofsTable } from './proofs-table.ts';
 import {
   COLUMNS,
-  ERASED,
+  ERASED_ROW,
   idBytes,
   keyBytes,
   recordOf,
@@ -148,7 +148,7 @@ export class RowWriter {
   /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
     const record = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
-    if (record === undefined || record[3] > ERASED) return null;
+    if (record === undefined || record[3] > ERASED_ROW) return null;
     const row = rowOf(record);
     this.#tables.topics.move(row, move, entry);
     return row.place;
@@ -172,19 +172,19 @@ export class RowWriter {
     const record = this.#run.find.get(id) as StoredRow | undefined;
     if (record === undefined) return this.#eraseChange(id, author);
     const [place, , , kind, by, , , , more] = record;
-    if (kind >= ERASED || !author.every((byte, i) => byte === by[i])) return null;
+    if (kind >= ERASED_ROW || !author.every((byte, i) => byte === by[i])) return null;
     this.hasErased = true;
     this.#tables.search.beforeTextChange(id);
     this.#tables.changes.removeAllOf(id);
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
     this.#tables.proofs.remove(place);
-    this.#run.erase.run(ERASED, more, place);
+    this.#run.erase.run(ERASED_ROW, more, place);
     return place;
   }
 
   #isErased(id: Uint8Array): boolean {
-    return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED;
+    return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED_ROW;
   }
 
   placeOfMessage(id: Uint8Array): Place | null {

@@ -74,9 +74,9 @@ const KINDS = [
 
 export const TEXT_ROW = KINDS.indexOf('text');
 /** Rows below this kind can be unread. A hidden row keeps its body, since it may be unhidden. */
-export const HIDDEN = KINDS.indexOf('hidden');
+export const HIDDEN_ROW = KINDS.indexOf('hidden');
 /** Rows below this kind can be deleted. */
-export const ERASED = KINDS.indexOf('erased');
+export const ERASED_ROW = KINDS.indexOf('erased');
 
 /** Fields common to all rows. Each has a column, or goes into `more` only where it adds information. */
 const IN_COLUMNS: ReadonlySet<string> = new Set([

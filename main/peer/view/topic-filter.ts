@@ -17,7 +17,7 @@ export class TopicViewFilter {
     readonly shifts: number;
   } | null = null;
 
-  /** `rowsMax`: rows per emitted change. */
+  /** `rowsMax`: the most rows in one change event. */
   constructor(topic: TopicId, rowsMax: number) {
     this.#topic = topic;
     this.#rowsMax = rowsMax;

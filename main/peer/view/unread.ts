@@ -5,7 +5,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
 import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { HIDDEN, isBy, keyBytes } from './stored-row.ts';
+import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
@@ -60,7 +60,7 @@ const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
  */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
-          WHERE ${condition} AND kind < ${HIDDEN} AND NOT ${isBy('@self')}
+          WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@self')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }

@@ -40,7 +40,15 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { ProofsTable } from './proofs-table.ts';
-import { COLUMNS, HIDDEN, idBytes, isBy, keyBytes, type StoredRow, rowOf } from './stored-row.ts';
+import {
+  COLUMNS,
+  HIDDEN_ROW,
+  idBytes,
+  isBy,
+  keyBytes,
+  type StoredRow,
+  rowOf,
+} from './stored-row.ts';
 import { RowWriter, type CommitTiming } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
@@ -410,9 +418,9 @@ function prepare(db: SqlDatabase) {
     between: db
       .prepare(
         `SELECT count(*), min(place) FROM rows
-         WHERE place > ? AND place < ? AND kind < ${HIDDEN} AND NOT ${isBy('?')}`,
+         WHERE place > ? AND place < ? AND kind < ${HIDDEN_ROW} AND NOT ${isBy('?')}`,
       )
       .raw(),
-    finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN}`).pluck(),
+    finalAt: db.prepare(`SELECT final_at FROM rows WHERE id = ? AND kind < ${HIDDEN_ROW}`).pluck(),
   };
 }

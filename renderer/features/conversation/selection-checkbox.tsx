@@ -10,7 +10,7 @@ export function SelectionCheckbox(props: {
   readonly message: TextRow;
   /** The message's author and time. */
   readonly written: string;
-  /** The first tab stop from the selection bar. */
+  /** The last message: the keyboard's focus enters the list here from the selection bar. */
   readonly isLast: boolean;
 }) {
   const { id, content } = props.message;

@@ -1,7 +1,7 @@
 /** A message's bookmark: the menu item that toggles it, and the mark on a saved message. */
 import { Bookmark, BookmarkX } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { SAVED_MAX } from '../../../shared/ipc/overview.ts';
+import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
@@ -12,7 +12,7 @@ export function BookmarkItem({ message }: { readonly message: MessageId }) {
   const isSaved = useChat(({ saved }) => saved.has(message));
   const Icon = isSaved ? BookmarkX : Bookmark;
   async function toggle(): Promise<void> {
-    if (!(await bookmarkMessage({ message, isOn: !isSaved }))) report(t.saved.full(SAVED_MAX));
+    if (!(await bookmarkMessage({ message, isOn: !isSaved }))) report(t.saved.full(BOOKMARKS_MAX));
   }
   return (
     <MenuItem

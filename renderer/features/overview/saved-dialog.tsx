@@ -2,7 +2,7 @@
 import { Bookmark, BookmarkX } from 'lucide-react';
 import { useCallback, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { SAVED_MAX } from '../../../shared/ipc/overview.ts';
+import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -10,9 +10,9 @@ import { MessageListing } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
 export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
-  const { bookmarkMessage, getSavedMessages, openMessage } = useActions();
-  const ask = useCallback((limit: number) => getSavedMessages({ limit }), [getSavedMessages]);
-  const { listing, showMore } = useListing(ask, SAVED_MAX);
+  const { bookmarkMessage, getBookmarks, openMessage } = useActions();
+  const ask = useCallback((limit: number) => getBookmarks({ limit }), [getBookmarks]);
+  const { listing, showMore } = useListing(ask, BOOKMARKS_MAX);
   const home = useRef<HTMLDivElement>(null);
   const isEmpty = listing?.messages.length === 0 && listing.unreadable.length === 0;
   return (

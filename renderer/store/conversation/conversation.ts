@@ -160,7 +160,7 @@ function withPendingReplaced(
   const foldedPending =
     topic === undefined
       ? all
-      : { ...all, rows: all.rows.filter((row) => row.topic === topic), arrivals: new Map() };
+      : { ...all, rows: all.rows.filter((row) => row.topic === topic), pendingJoins: new Map() };
   const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
   const belowGap = detached !== undefined && mayLackMessages(pending) ? detached.id : null;
   return { ...conversation, pending, foldedPending, belowGap };

@@ -107,13 +107,13 @@ export interface RowWithContext {
 }
 
 export function rowWithContext(conversation: Conversation, place: Place): RowWithContext {
-  const { arrivals } = conversation.foldedPending;
+  const { pendingJoins } = conversation.foldedPending;
   const row = rowAt(conversation, place);
   return {
     row,
     above: place === 1 ? null : rowAt(conversation, place - 1),
-    joinedAbove: row.kind === 'gap' ? undefined : arrivals.get(row.id),
-    joinedBelow: place === rowCount(conversation) ? arrivals.get(null) : undefined,
+    joinedAbove: row.kind === 'gap' ? undefined : pendingJoins.get(row.id),
+    joinedBelow: place === rowCount(conversation) ? pendingJoins.get(null) : undefined,
     isBelowGap: row.kind === 'message' && row.id === conversation.belowGap,
     end: place === conversation.places ? conversation.end : null,
   };

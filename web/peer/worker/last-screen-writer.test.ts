@@ -65,11 +65,11 @@ test('a tap chooses its group by ref or id, and never gets another one', () => {
 
 test('nobody is online or writing in the cached screen, and it has no invite', () => {
   const members = status().members.map((member) => ({ ...member, heard: true }));
-  const presence = { writing: ['ben'], readTo: {}, lastSeen: {}, seenBy: [] };
+  const presence = { typing: ['ben'], readTo: {}, lastSeen: {}, seenBy: [] };
   const { disk, read } = cacheOf({ club: snapshot({ presence, status: status({ members }) }) });
   const cached = read()!.snapshot;
   expect(cached.status?.peers.map(({ connected }) => connected)).toEqual([false, false]);
-  expect([cached.status?.leader, cached.presence.writing]).toEqual([null, []]);
+  expect([cached.status?.leader, cached.presence.typing]).toEqual([null, []]);
   expect(disk.text).not.toMatch(/secret|heard/);
 });
 

@@ -97,7 +97,7 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
       numbering: FIRST_NUMBERING,
       rows: conversation.rows.slice(-ROWS_MAX),
     },
-    presence: { ...presence, writing: [], seenBy: [] },
+    presence: { ...presence, typing: [], seenBy: [] },
   };
 }
 

@@ -28,15 +28,15 @@ export interface Received extends Contact {
  * - `offered`: the user has begun it, and the other person has not joined.
  * - `joining`: the user has accepted it, and waits for admission or for its history.
  */
-export type DirectChatState = 'joined' | 'offered' | 'joining';
+export type DirectChatPhase = 'joined' | 'offered' | 'joining';
 
 export interface FoundChat {
   readonly group: GroupSession;
   readonly id: string;
-  readonly state: DirectChatState;
+  readonly state: DirectChatPhase;
 }
 
-const PREFERENCE: readonly DirectChatState[] = ['joined', 'offered', 'joining'];
+const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'offered', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
@@ -202,7 +202,7 @@ export class ChatFinder {
 }
 
 /** Null once the other person has left. */
-export function stateOf({ status }: RunningGroup): DirectChatState | null {
+export function stateOf({ status }: RunningGroup): DirectChatPhase | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';

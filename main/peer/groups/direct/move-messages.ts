@@ -63,7 +63,7 @@ function sendAgain(
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
-  const whole = source.files.whole(id);
+  const whole = source.files.completeFile(id);
   if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
   if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
   // The user has removed the file from this disk.

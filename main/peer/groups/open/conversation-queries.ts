@@ -91,7 +91,7 @@ export class ConversationQueries implements QueryHandlers {
       places: conversation.allTopics.places,
       readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
-      pictures: pictureReadersOf(status, (message) => this.#options.files.whole(message)),
+      pictures: pictureReadersOf(status, (message) => this.#options.files.completeFile(message)),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };

@@ -81,7 +81,7 @@ export class GroupFiles implements FileHandlers {
     message,
   }: GroupArgs<'readFilePart'>): Promise<Answer<'readFilePart'>> {
     await this.#files();
-    const file = this.whole(message);
+    const file = this.completeFile(message);
     return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
   }
 
@@ -145,7 +145,7 @@ export class GroupFiles implements FileHandlers {
   }
 
   /** A message's file; null until it is complete. */
-  whole(message: MessageId): CompleteFile | null {
+  completeFile(message: MessageId): CompleteFile | null {
     const state = this.#peer.latestInstance.files.stateOf(message);
     if (state === null || state.here < state.size) return null;
     const read = async (from: number, length: number): Promise<Uint8Array> =>

@@ -3,7 +3,7 @@
  * store, and no other member learns of them.
  */
 import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
-import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
+import { BOOKMARKS_MAX } from '../../../../shared/ipc/overview.ts';
 import type { GroupArgs, MarkHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
@@ -74,7 +74,7 @@ export class GroupMarks implements MarkHandlers {
     const { store, emit } = this.#options;
     if (!isOn) this.removeBookmarks([message]);
     if (!isOn || this.#stored === null || this.saved.includes(message)) return true;
-    if (store.bookmarks().length >= SAVED_MAX) return false;
+    if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
     store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
     emit({ kind: 'saved-changed', payload: this.saved });
     return true;

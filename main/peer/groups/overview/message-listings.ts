@@ -49,7 +49,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
     if (this.#isCurrent) this.#invalidate();
   }
 
-  getSavedMessages({ limit }: Args<'getSavedMessages'>): Promise<MessageListing> {
+  getBookmarks({ limit }: Args<'getBookmarks'>): Promise<MessageListing> {
     return this.#watched(async () => {
       const { manager, store } = this.#options;
       const all = store.bookmarks().toReversed();

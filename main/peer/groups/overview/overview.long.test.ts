@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../../shared/assert.ts';
 import type { GroupCard, RendererEvent } from '../../../../shared/ipc/contract.ts';
-import { SAVED_MAX } from '../../../../shared/ipc/overview.ts';
+import { BOOKMARKS_MAX } from '../../../../shared/ipc/overview.ts';
 import { MUTE_DURATIONS } from '../../../../shared/mute.ts';
 import { openPeer, type Peer } from '../../assembly/peer.ts';
 import {
@@ -76,7 +76,7 @@ function appAt(root = temporaryFolder()) {
     cards: (): readonly GroupCard[] =>
       sent.findLast(({ kind }) => kind === 'app-changed')?.payload.groups ?? [],
     names: () => session.view().groups.map(({ name }) => name),
-    saved: async (limit = 50) => texts(await session.listings.getSavedMessages({ limit })),
+    saved: async (limit = 50) => texts(await session.listings.getBookmarks({ limit })),
     found: async (query: string, limit = 50) =>
       texts(await session.listings.searchAllGroups({ query, limit })),
   };
@@ -264,11 +264,11 @@ test('one bookmark beyond the limit is refused, and bookmarks survive damage to 
   const { manager, root, store } = storedApp(null);
   const idOf = (n: number) => `01900000-0000-7000-8000-${String(n).padStart(12, '0')}`;
   store.saveBookmarks(
-    Array.from({ length: SAVED_MAX - 1 }, (_, n) => ({ group: 'lake', message: idOf(n) })),
+    Array.from({ length: BOOKMARKS_MAX - 1 }, (_, n) => ({ group: 'lake', message: idOf(n) })),
   );
   const save = (n: number) =>
     manager.get('lake')?.marks.bookmarkMessage({ message: idOf(n), isOn: true });
-  expect([save(SAVED_MAX), save(0), save(SAVED_MAX + 1)]).toEqual([true, true, false]);
+  expect([save(BOOKMARKS_MAX), save(0), save(BOOKMARKS_MAX + 1)]).toEqual([true, true, false]);
   writeFileSync(join(root, 'lockstep.json'), '{"version"');
-  expect(openSettingsStore(root, SILENT).bookmarks()).toHaveLength(SAVED_MAX);
+  expect(openSettingsStore(root, SILENT).bookmarks()).toHaveLength(BOOKMARKS_MAX);
 });

@@ -35,9 +35,9 @@ export type Credentials =
    * A joining peer with a join code. Only the code's creator has the invite, so this is just the signature by the
    * invite's private key.
    */
-  | { readonly kind: 'caller'; readonly signature: Uint8Array };
+  | { readonly kind: 'join-code'; readonly signature: Uint8Array };
 
-const KINDS = ['member', 'invited', 'caller'] as const;
+const KINDS = ['member', 'invited', 'join-code'] as const;
 
 /** The longest invite chain that is sent. */
 export const INVITE_CHAIN_MAX = 250;
@@ -59,7 +59,7 @@ export function writeCredentials(w: ByteWriter, credentials: Credentials): void 
       writeAdmission(w, credentials.admission);
       if (credentials.person !== undefined) w.key(credentials.person);
       return;
-    case 'caller':
+    case 'join-code':
       w.bytes(credentials.signature);
   }
 }
@@ -95,7 +95,7 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
       const hasPerson = admission.invite.device !== undefined && r.remaining > 0;
       return { kind, admission, ...(hasPerson && { person: r.key() }) };
     }
-    case 'caller':
+    case 'join-code':
       return { kind, signature: r.bytes(SIGNATURE_BYTES) };
     case undefined:
       return null;

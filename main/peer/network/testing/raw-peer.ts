@@ -45,7 +45,7 @@ export interface RawPeerOptions {
   readonly answer?: Uint8Array | null;
 }
 
-const useless: Credentials = { kind: 'caller', signature: new Uint8Array(64) };
+const useless: Credentials = { kind: 'join-code', signature: new Uint8Array(64) };
 
 /** Dials the peer under test. */
 export class RawPeer {

@@ -25,7 +25,7 @@ import {
 } from '../../../../shared/record/membership.ts';
 import {
   APPOINTMENT,
-  BROWSERS,
+  BROWSER_POLICY,
   INVITE,
   REMOVAL,
   REVOCATION,
@@ -142,7 +142,11 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.listenBeyondLoopback();
     const [admission, listening] = [group.admission, network.listening];
-    if (admission === null || listening === null) return err(NOT_READY);
+    if (admission === null || listening === null)
+      return err({
+        ...NOT_READY,
+        message: 'This peer is not listening, so nobody could use a code.',
+      });
     return ok({ ...(await admission.makeCode(identity)), address: listening.address });
   }
 
@@ -213,7 +217,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (!policy.isAllowed && group.learners.has(group.self)) {
       return badCommandAsync('a browser can not forbid browsers: it would lock itself out');
     }
-    return outbox.send(BROWSERS, encodeBrowserPolicy(policy), correlationId);
+    return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy), correlationId);
   }
 
   /** The safety number that members compare to verify each other's keys. */

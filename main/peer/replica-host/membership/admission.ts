@@ -17,7 +17,7 @@ import {
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { BROWSERS, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
+import { BROWSER_POLICY, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
@@ -98,11 +98,11 @@ export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided
 export const NO_BROWSERS: Refusal = {
   code: 'NOT_INVITED',
   message: 'an admin has forbidden browsers',
-  evidence: Uint8Array.of(BROWSERS),
+  evidence: Uint8Array.of(BROWSER_POLICY),
 };
 
 export function isNoBrowsers({ code, evidence }: Refusal): boolean {
-  return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSERS;
+  return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
 }
 
 const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
@@ -346,7 +346,7 @@ export class AdmissionControl {
         return null;
       case 'invited':
         return credentials.admission.who === key ? credentials.admission : null;
-      case 'caller': {
+      case 'join-code': {
         const code = this.#codes.find((one) => bytesEqual(one.knock, knock));
         if (code === undefined) return null;
         return { invite: code.ticket.invite, who: key, signature: credentials.signature };

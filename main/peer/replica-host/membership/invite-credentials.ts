@@ -64,7 +64,7 @@ export class InviteCredentials {
       const signature = identityFromPrivateKey(this.#codeKeys.privateKey).sign(
         admissionSignedBytes(this.#identity.publicKey),
       );
-      return { kind: 'caller', signature };
+      return { kind: 'join-code', signature };
     }
     const invite =
       this.#given.invite ?? this.#localInvites.find(({ group }) => bytesEqual(group, knock));

@@ -6,7 +6,7 @@ import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { Members, type MembersDeps } from './members.ts';
 
 function membersWith(expectPeers: (ids: readonly number[]) => void): Members {
-  const network = { connections: { expect: expectPeers } };
+  const network = { connections: { resetBackoff: expectPeers } };
   return new Members({ group: { self: keyOf(1) }, network, features: 0 } as unknown as MembersDeps);
 }
 

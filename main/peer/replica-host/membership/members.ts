@@ -160,10 +160,10 @@ export class Members {
     return [...this.#reachableVia.values()].some((ids) => ids.includes(id));
   }
 
-  /** Takes the reachable peers of a member's heartbeat. They are up, so their dial backoff is reset. */
+  /** Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. */
   noteReachable(via: PeerId, ids: readonly PeerId[]): void {
     this.#reachableVia.set(via, ids);
-    this.#deps.network.connections?.expect(ids);
+    this.#deps.network.connections?.resetBackoff(ids);
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberEntry, 'person' | 'linkedBy' | 'linkedAt'> {
@@ -270,6 +270,6 @@ export class Members {
 
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */
   expectVoters(): void {
-    this.#deps.network.connections?.expect(this.#neededVoters);
+    this.#deps.network.connections?.resetBackoff(this.#neededVoters);
   }
 }

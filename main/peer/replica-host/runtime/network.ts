@@ -247,7 +247,7 @@ export class PeerNetwork {
       ...events(),
       found: (isFound, missing) => this.#onReachability(isFound, missing),
       moved: (address) => this.#onMoved(address),
-      // The peer waits for a missing host only if it has listened there before. A new host may be a typo, so `listen` fails.
+      // If no interface has the listen address, the peer waits for it only if it has listened there before: a new one may be a typo.
       hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, deadEnd, why) => {
         lifecycle.emit({ kind: 'error', error: unreachableError(address, deadEnd, why) });
