@@ -240,7 +240,7 @@ test('a joining user can queue messages and delete them', async () => {
   const fake = show({ snapshot: snapshot({ phase, draft: 'Hel' }) });
   await screen.findByDisplayValue('Hel');
   await userEvent.keyboard('lo{Enter}{Enter}And');
-  expect(asked(fake, 'sendEarly')).toEqual([{ group: 'here', text: 'Hello' }]);
+  expect(asked(fake, 'queueEarlyMessage')).toEqual([{ group: 'here', text: 'Hello' }]);
   expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'And' });
   act(() =>
     fake.change(appView({ groups: [groupCard({ early: [{ kind: 'queued', text: 'Hello' }] })] })),
@@ -248,7 +248,7 @@ test('a joining user can queue messages and delete them', async () => {
   within(screen.getByRole('article')).getByText('Hello');
   screen.getByRole('button', { name: 'Cancel and delete' });
   await userEvent.click(screen.getByRole('button', { name: 'Delete this message' }));
-  expect(asked(fake, 'deleteEarly')).toEqual([{ group: 'here', index: 0 }]);
+  expect(asked(fake, 'deleteEarlyMessage')).toEqual([{ group: 'here', index: 0 }]);
 });
 
 test('an invite link pasted while joining is opened, not queued as a message', async () => {
@@ -259,7 +259,7 @@ test('an invite link pasted while joining is opened, not queued as a message', a
   await userEvent.paste(`Here is a new one:\n\n${url}`);
   await userEvent.keyboard('{Enter}');
   expect(asked(fake, 'openLink')).toEqual([{ url }]);
-  expect(asked(fake, 'sendEarly')).toEqual([]);
+  expect(asked(fake, 'queueEarlyMessage')).toEqual([]);
 });
 
 test.each([

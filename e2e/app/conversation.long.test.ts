@@ -282,7 +282,7 @@ async function showQuiet(unread: number): Promise<void> {
       const page = BrowserWindow.getAllWindows()[0]?.webContents;
       const ask = 'lockstep.getApp({}).then((a) => lockstep.getSnapshot({ group: a.selected }))';
       const real = (await page?.executeJavaScript(ask)) as {
-        readonly conversation: { readonly numbering: number };
+        readonly conversation: { readonly rowGeneration: number };
       };
       const row = (place: number) => ({
         place,

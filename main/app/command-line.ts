@@ -6,7 +6,7 @@
 import { parseArgs } from 'node:util';
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { PEER_ID_MAX } from '../../shared/model.ts';
-import { isFileServerUrl, normaliseFileServerUrl } from '../../shared/record/file-servers.ts';
+import { isFileServerUrl, normalizeFileServerUrl } from '../../shared/record/file-servers.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
 import { parseTile, type Tile } from './window/tile.ts';
 
@@ -110,7 +110,7 @@ export function readCommandLine(argv: readonly string[]): AppCommandLine {
     [values[key] ?? []].flat().filter((value) => typeof value === 'string');
   const urls = (key: string): readonly string[] =>
     [values[key] ?? []].flat().map((url) => (url === true ? '' : String(url)));
-  const [mailbox, fileServers] = [urls('mailbox'), urls('file-server').map(normaliseFileServerUrl)];
+  const [mailbox, fileServers] = [urls('mailbox'), urls('file-server').map(normalizeFileServerUrl)];
   for (const url of mailbox.filter((each) => !isRelayUrl(each)))
     problems.push(`--mailbox takes a URL like wss://relay.example, not “${url}”.`);
   for (const url of fileServers.filter((each) => !isFileServerUrl(each)))

@@ -591,8 +591,8 @@ describe('joining', () => {
     test('keeps them over a restart, and sends each once when the group answers', async () => {
       await windowSession.startScreen.joinGroup(invited);
       for (const text of ['Hello', 'Oops', 'I am Tess'])
-        windowSession.composer.sendEarly({ group: selected(), text });
-      windowSession.composer.deleteEarly({ group: selected(), index: 1 });
+        windowSession.composer.queueEarlyMessage({ group: selected(), text });
+      windowSession.composer.deleteEarlyMessage({ group: selected(), index: 1 });
       await restart();
       await untilShown({ kind: 'joining' });
       expect(windowSession.view().groups).toMatchObject([
@@ -600,14 +600,14 @@ describe('joining', () => {
       ]);
       node.tell(ready);
       await untilShown({ kind: 'open' });
-      windowSession.composer.sendEarly({ group: selected(), text: 'Just now' });
+      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Just now' });
       await vi.waitFor(() => expect(node.payload).toEqual(['Hello', 'I am Tess', 'Just now']));
       await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
     });
 
     test('sends them with the next invite if the first is refused', async () => {
       await windowSession.startScreen.joinGroup(invited);
-      windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
+      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
       node.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
       node.early = [ready];
@@ -617,7 +617,7 @@ describe('joining', () => {
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
       await windowSession.startScreen.joinGroup(asked);
-      windowSession.composer.sendEarly({ group: selected(), text: 'Hello' });
+      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
       windowSession.composer.saveDraft({ group: selected(), text: 'Hello again' });
       await windowSession.startScreen.cancelJoin({ group: selected() });
       expect(filesWith('Hello')).toEqual([]);

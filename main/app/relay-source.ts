@@ -1,5 +1,5 @@
 /** Decides which relays and file servers an app or a site may offer to its groups, from the command line and the environment. Pure. */
-import { isFileServerUrl, normaliseFileServerUrl } from '../../shared/record/file-servers.ts';
+import { isFileServerUrl, normalizeFileServerUrl } from '../../shared/record/file-servers.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
 
 export type ServerSource =
@@ -33,7 +33,7 @@ export function fileServerSourceOf(line: ServerOptions, env: Environment): Serve
   const urls = namedIn(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
   if (relays.kind === 'none' || (relays.kind === 'own' && urls.length === 0))
     return { kind: 'none' };
-  return sourceOf(urls.map(normaliseFileServerUrl), isFileServerUrl);
+  return sourceOf(urls.map(normalizeFileServerUrl), isFileServerUrl);
 }
 
 /** `candidates`: the servers that may be chosen for a group. `allowed`: those that are exempt from the SSRF guard. */

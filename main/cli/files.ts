@@ -3,7 +3,7 @@ import { open, rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { assemble, type ByteSource, readRange } from '../../shared/files/bytes.ts';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
-import { sanitiseFileName } from '../../shared/files/names.ts';
+import { sanitizeFileName } from '../../shared/files/names.ts';
 import { probe } from '../../shared/files/probe.ts';
 import { stripMetadata } from '../../shared/files/strip-metadata.ts';
 import { PICTURE_BYTES_MAX } from '../../shared/group-info/limits.ts';
@@ -79,7 +79,7 @@ async function sendCopy(
   }
   const { size } = intake;
   const digest = await intake.end();
-  const name = sanitiseFileName(basename(path));
+  const name = sanitizeFileName(basename(path));
   const file = { digest, size, ...copied, name, thumbnail: new Uint8Array(0) };
   return peer.messages.sendFile(file, options, correlationId);
 }

@@ -2,7 +2,7 @@
 import {
   FILE_SERVERS_MAX,
   isFileServerUrl,
-  normaliseFileServerUrl,
+  normalizeFileServerUrl,
 } from '../../shared/record/file-servers.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
@@ -30,7 +30,7 @@ export function parseServerUrls(
   words: readonly string[],
 ): Result<readonly string[], string> {
   const { example, isUrl, noun } = SERVER_OPTIONS[option];
-  const urls = option === '--file-server' ? words.map(normaliseFileServerUrl) : words;
+  const urls = option === '--file-server' ? words.map(normalizeFileServerUrl) : words;
   const wrong = urls.find((url) => !isUrl(url));
   return wrong === undefined
     ? ok([...new Set(urls)])

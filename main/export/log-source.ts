@@ -20,7 +20,7 @@ import { GroupProfile } from '../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { type Filings, topicOf } from '../../shared/record/topic.ts';
-import { Topics } from '../../shared/record/topics.ts';
+import { Topics } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';

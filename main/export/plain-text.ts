@@ -18,7 +18,7 @@ import {
   isExportedMessage,
   linesBelow,
   localDayAndTime,
-  sanitiseExportText,
+  sanitizeExportText,
 } from './row-text.ts';
 
 /** Every sequence that some program treats as a line break. */
@@ -26,11 +26,11 @@ const BREAKS = /\r\n|[\n\r\v\f\u0085\u2028\u2029]/gu;
 
 /** Streams the file in chunks. */
 export async function* plainTextOf(source: ExportSource): AsyncGenerator<string> {
-  yield `${sanitiseExportText(source.title.replaceAll(BREAKS, ' '))}\n\n`;
+  yield `${sanitizeExportText(source.title.replaceAll(BREAKS, ' '))}\n\n`;
   for (const paragraph of await infoParagraphsOf(source))
-    yield sanitiseExportText(`${paragraph.replaceAll(BREAKS, '\n    ')}\n\n`);
+    yield sanitizeExportText(`${paragraph.replaceAll(BREAKS, '\n    ')}\n\n`);
   for await (const piece of readExportRows(source)) {
-    yield sanitiseExportText(piece.rows.map((row) => linesOf(row, piece, source)).join(''));
+    yield sanitizeExportText(piece.rows.map((row) => linesOf(row, piece, source)).join(''));
   }
 }
 

@@ -51,7 +51,7 @@ export function linesBelow(row: Row, names: Names): readonly string[] {
 }
 
 /** Sanitises text for an export: no control characters or bidirectional overrides. */
-export function sanitiseExportText(text: string): string {
+export function sanitizeExportText(text: string): string {
   return text
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll(BIDI_OVERRIDES, '')

@@ -18,7 +18,7 @@ import {
   isExportedMessage,
   linesBelow,
   localDayAndTime,
-  sanitiseExportText,
+  sanitizeExportText,
 } from './row-text.ts';
 
 const DAY = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
@@ -59,7 +59,7 @@ a { color: light-dark(#2f6f5e, #7cc4ae); }
 
 /** Streams the page in chunks. */
 export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
-  const title = sanitiseExportText(escapeExportHtml(source.title));
+  const title = sanitizeExportText(escapeExportHtml(source.title));
   const pictures = await pictureRulesOf(source);
   yield `<!doctype html>
 <html lang="${language}">
@@ -70,10 +70,10 @@ export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
 <style>${STYLE}${[...pictures.values()].join('')}</style>
 <h1>${pictureOf(pictures, null)}<bdi>${title}</bdi></h1>
 `;
-  yield sanitiseExportText(await infoHtmlOf(source));
+  yield sanitizeExportText(await infoHtmlOf(source));
   const writer = new PageWriter(source, pictures, localDayAndTime(Date.now()).day);
   for await (const piece of readExportRows(source)) {
-    yield sanitiseExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
+    yield sanitizeExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
   }
   yield '</section>\n</html>\n';
 }

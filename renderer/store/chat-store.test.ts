@@ -174,7 +174,7 @@ test('rows requested before the group was reopened are requested again', async (
   const chat = createChatStore(fake.bridge);
   await settle();
   chat.actions.showRange(1, 100);
-  const conversation = conversationOf([textRow(300)], { numbering: 2 });
+  const conversation = conversationOf([textRow(300)], { rowGeneration: 2 });
   fake.answers.snapshot = snapshot({ conversation });
   chat.actions.retry();
   await settle();
@@ -292,7 +292,7 @@ test('a new row numbering triggers a new snapshot', async () => {
   const fake = openFake(500);
   const chat = createChatStore(fake.bridge);
   await settle();
-  const conversation = conversationOf([textRow(9_000)], { numbering: 2 });
+  const conversation = conversationOf([textRow(9_000)], { rowGeneration: 2 });
   fake.answers.snapshot = snapshot({ conversation });
   fake.emit('rows-changed', { ...changeTo(), ...conversation });
   // Emitted before the renumbering, but received after it.

@@ -373,9 +373,9 @@ function createFeed(
     }
     // Ignore late events of a group that is no longer selected.
     if (event.group !== app.selected) return;
-    if (event.kind === 'rows-changed' && event.payload.numbering !== conversation.numbering) {
+    if (event.kind === 'rows-changed' && event.payload.rowGeneration !== conversation.rowGeneration) {
       // The rows were renumbered: the old positions are invalid, and the snapshot has the new ones.
-      if (event.payload.numbering > conversation.numbering) refresh();
+      if (event.payload.rowGeneration > conversation.rowGeneration) refresh();
       return;
     }
     const opens = event.kind === 'phase-changed' && event.payload.kind === 'open';
@@ -432,7 +432,7 @@ async function load(
 /** The pages near the viewport, for one row numbering of one group. */
 interface PageRange {
   readonly group: GroupRef;
-  readonly numbering: number;
+  readonly rowGeneration: number;
   readonly first: number;
   readonly last: number;
   /** Pages with a request in flight. */
@@ -451,20 +451,20 @@ function createPageLoader(
 ): { readonly showRange: ChatActions['showRange']; readonly close: () => void } {
   let range: PageRange | null = null;
 
-  function isShown({ group, numbering }: PageRange): boolean {
+  function isShown({ group, rowGeneration }: PageRange): boolean {
     const { app, conversation } = store.getState();
-    return app.selected === group && conversation.numbering === numbering;
+    return app.selected === group && conversation.rowGeneration === rowGeneration;
   }
 
   function showRange(from: Place, to: Place): void {
     const first = pageOf(Math.max(1, from));
     const last = pageOf(Math.max(1, to));
     const { app, conversation } = store.getState();
-    const { numbering, viewport } = conversation;
+    const { rowGeneration, viewport } = conversation;
     const group = app.selected;
     if (group === null) return;
     const asked = range !== null && isShown(range) ? range.asked : new Set<number>();
-    range = { group, numbering, first, last, asked };
+    range = { group, rowGeneration, first, last, asked };
     if (pageOf(Math.max(1, viewport)) !== first) {
       apply({ kind: 'viewport-moved', place: Math.max(1, from) });
     }

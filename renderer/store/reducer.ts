@@ -192,7 +192,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return applyReadElsewhere(state, event.payload);
     case 'list-notice':
       return { ...state, listNotice: event.payload };
-    case 'saved-changed':
+    case 'bookmarks-changed':
       return { ...state, saved: new Set(event.payload) };
     case 'message-wanted':
       return applyWanted(state, event.payload);
@@ -397,7 +397,7 @@ function keptAttention(
 ): Partial<AttentionState> {
   const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
-  const keepsDivider = isAllRead && snapshot.conversation.numbering === conversation.numbering;
+  const keepsDivider = isAllRead && snapshot.conversation.rowGeneration === conversation.rowGeneration;
   return {
     cameAt,
     leftAt,

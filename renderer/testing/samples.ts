@@ -22,7 +22,7 @@ import type {
   PeerView,
   PendingMessage,
 } from '../../shared/model.ts';
-import type { Place, ProtocolRun, Row } from '../../shared/view/row.ts';
+import type { Place, ProtocolSummary, Row } from '../../shared/view/row.ts';
 
 /** The fixtures' wall clock: noon UTC on a weekday. */
 export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);
@@ -123,8 +123,8 @@ export function joinedRow(place: Place, ids: readonly PeerId[]): Row {
 export function protocolRun(
   from: number,
   to: number,
-  part: Partial<ProtocolRun> = {},
-): ProtocolRun {
+  part: Partial<ProtocolSummary> = {},
+): ProtocolSummary {
   return { from, to, elections: to - from + 1, leader: [4, 3], back: [], away: [], ...part };
 }
 
@@ -135,7 +135,7 @@ export function conversationOf(
 ): ConversationView {
   const last = rows.at(-1);
   const ends = { seq: last?.seq ?? 0, places: last?.place ?? 0 };
-  return { numbering: 1, ...ends, end: null, rows, ...part };
+  return { rowGeneration: 1, ...ends, end: null, rows, ...part };
 }
 
 /** A live change that appends these rows and settles the pending messages with their ids. */

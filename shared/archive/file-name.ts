@@ -1,12 +1,12 @@
 /** An attachment is shown as an archive if its name says so. Pure. */
-import { sanitiseFileName } from '../files/names.ts';
+import { sanitizeFileName } from '../files/names.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 
 const FILE_ENDING = '.chat-archive.txt';
 
 export function archiveFileName(title: string): string {
   // Short enough that no ending is cut off, whatever the script.
-  return sanitiseFileName(truncateToLength(title, 64) || 'Chat') + FILE_ENDING;
+  return sanitizeFileName(truncateToLength(title, 64) || 'Chat') + FILE_ENDING;
 }
 
 /** The title in an archive's file name; null for any other file. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
 import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
 import { MIN_OTHER_REPLICAS, replicasBefore } from './replica-placement.ts';
-import { canBeOpened, sanitiseFileName, isFileName } from './names.ts';
+import { canBeOpened, sanitizeFileName, isFileName } from './names.ts';
 import { fileDigest, fileChunkLength, fileChunkCount, FILE_CHUNK_BYTES } from './chunks.ts';
 import { sizeOfWebp } from './webp.ts';
 
@@ -14,7 +14,7 @@ test.each([
   [`${'ü'.repeat(200)}.jpeg`, `${'ü'.repeat(125)}.jpeg`],
   ['👩🏽‍💻'.repeat(40), '👩🏽‍💻'.repeat(17)],
 ])('sanitises the file name %j', (name, expected) => {
-  const made = sanitiseFileName(name);
+  const made = sanitizeFileName(name);
   expect(isFileName(made)).toBe(true);
   expect(made).toBe(expected);
 });

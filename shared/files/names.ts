@@ -38,7 +38,7 @@ export function portableFileName(name: string): string {
 }
 
 /** Sanitises a name: drops forbidden characters and truncates it, keeping the extension. */
-export function sanitiseFileName(name: string): string {
+export function sanitizeFileName(name: string): string {
   const clean = name.replaceAll(new RegExp(FORBIDDEN, 'gu'), '').trim();
   if (clean === '') return 'file';
   const dot = clean.lastIndexOf('.');

@@ -22,9 +22,9 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { UiCommand } from '../ui-commands.ts';
-import type { Place, ProtocolRun, Row } from '../view/row.ts';
+import type { Place, ProtocolSummary, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
-import type { ListNotification } from '../view/seats.ts';
+import type { SeatEvent } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
@@ -178,7 +178,7 @@ export interface ListNotice {
   readonly message: MessageId;
   readonly seq: Seq;
   readonly question: string;
-  readonly event: ListNotification;
+  readonly event: SeatEvent;
 }
 
 /** A group's most recent message. */
@@ -390,7 +390,7 @@ export interface ConversationView {
    * Generation id of the row positions: they are valid only while it stays the same. A new generation comes with its
    * own snapshot.
    */
-  readonly numbering: number;
+  readonly rowGeneration: number;
   /** The view has only this topic's rows, with their own positions. Absent in the all-topics view. */
   readonly topic?: TopicId;
   /** The last sequence number that the view covers. */
@@ -398,7 +398,7 @@ export interface ConversationView {
   /** The position of the last row; 0 if there is none. */
   readonly places: Place;
   /** Protocol events since the last row. */
-  readonly end: ProtocolRun | null;
+  readonly end: ProtocolSummary | null;
   /** Ordered by position. */
   readonly rows: readonly Row[];
 }
@@ -646,7 +646,7 @@ interface GroupEvents {
   'read-elsewhere': number;
   'list-notice': ListNotice;
   /** The group's saved messages. Replaces the earlier list. */
-  'saved-changed': readonly MessageId[];
+  'bookmarks-changed': readonly MessageId[];
   'error-reported': PeerError;
   /** The user has clicked this message's notification. */
   'message-wanted': MessageId;

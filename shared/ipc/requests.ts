@@ -429,9 +429,9 @@ export const COMPOSER_REQUESTS = {
     outcome<MessageId>,
   ),
   /** Queues a text to be sent once the user is admitted. */
-  sendEarly: inGroup({ text }, done),
+  queueEarlyMessage: inGroup({ text }, done),
   /** Deletes a queued text by its zero-based index. */
-  deleteEarly: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
+  deleteEarlyMessage: inGroup({ index: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }, done),
   /** Each topic has its own draft, and so has the all-topics view. */
   saveDraft: inGroup({ text, topic: v.optional(topic) }, done),
   saveDraftTarget: inGroup(

@@ -37,7 +37,7 @@ export function isFileServerUrl(url: string): boolean {
 }
 
 /** An origin is often written with a trailing slash, which the record does not allow. */
-export function normaliseFileServerUrl(text: string): string {
+export function normalizeFileServerUrl(text: string): string {
   return text.trim().replace(/\/$/, '');
 }
 

@@ -12,7 +12,7 @@ import { filingIn, type IsSigned, type Payload, verifiedPayloadOf } from '../rec
 import { needsAdmin } from '../record/record.ts';
 import { type Filings, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
-import type { Place, ProtocolRun, Row, RowContent } from './row.ts';
+import type { Place, ProtocolSummary, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. Plain data, so that it can be stored as JSON. */
 export interface ViewState {
@@ -21,7 +21,7 @@ export interface ViewState {
   /** The place of the last row; 0 without any. */
   readonly places: Place;
   /** Elections and voter-set changes since the last row. */
-  readonly end: ProtocolRun | null;
+  readonly end: ProtocolSummary | null;
   readonly groupName: string;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
@@ -336,17 +336,17 @@ function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row
   return { state: { ...state, places: place, end: null }, change: { kind: 'added', row } };
 }
 
-function withElection(run: ProtocolRun | null, { epoch, seq }: Entry): ProtocolRun {
+function withElection(run: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {
   const { elections, ...others } = run ?? runFrom(seq);
   return { ...others, to: seq, elections: elections + 1, leader: [epoch.number, epoch.leader] };
 }
 
 /** A voter that leaves and returns within one run appears in neither list. */
 function withVoters(
-  before: ProtocolRun | null,
+  before: ProtocolSummary | null,
   seq: Seq,
-  { away, back }: Pick<ProtocolRun, 'away' | 'back'>,
-): ProtocolRun {
+  { away, back }: Pick<ProtocolSummary, 'away' | 'back'>,
+): ProtocolSummary {
   const run = before ?? runFrom(seq);
   return {
     ...run,
@@ -356,7 +356,7 @@ function withVoters(
   };
 }
 
-function runFrom(seq: Seq): ProtocolRun {
+function runFrom(seq: Seq): ProtocolSummary {
   return { from: seq, to: seq, elections: 0, leader: null, back: [], away: [] };
 }
 

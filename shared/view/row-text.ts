@@ -9,7 +9,7 @@ import type { Text } from '../record/contents.ts';
 import type { List, ListOption } from '../record/list.ts';
 import { sanitizeLine } from '../sanitize-line.ts';
 import type { Row } from './row.ts';
-import { type ListNotification, seatedIn, waitingListOf } from './seats.ts';
+import { type SeatEvent, seatedIn, waitingListOf } from './seats.ts';
 import { archiveTitleIn } from '../archive/file-name.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
@@ -54,7 +54,7 @@ export function textWithResult(
 const QUESTION_LENGTH = 100;
 
 /** The text of a notification about the list with this question. */
-export function describeListNotification(turn: ListNotification, question: string): string {
+export function describeListNotification(turn: SeatEvent, question: string): string {
   const about = sanitizeLine(plainText(truncateToLength(question, QUESTION_LENGTH)));
   if (turn.kind !== 'seated') return t.lists.turns[turn.kind](about);
   return t.lists.turns.seated(turn.label === '' ? about : `${about} – ${sanitizeLine(turn.label)}`);

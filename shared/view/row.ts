@@ -30,7 +30,7 @@ interface RowBase {
   /** When the message reached this computer, if that was long after it was written. */
   readonly arrivedAt?: number;
   /** Protocol events since the previous row; null if there were none. */
-  readonly protocol: ProtocolRun | null;
+  readonly protocol: ProtocolSummary | null;
   /** Missing if the row has no topic. */
   readonly topic?: TopicId;
 }
@@ -87,7 +87,7 @@ export interface EmojiReaction {
 }
 
 /** A summary of consecutive elections and voter-set changes. */
-export interface ProtocolRun {
+export interface ProtocolSummary {
   readonly from: Seq;
   readonly to: Seq;
   readonly elections: number;

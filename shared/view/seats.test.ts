@@ -7,7 +7,7 @@ import {
   listAfter,
   type ListStep,
   seatedIn,
-  type ListNotification,
+  type SeatEvent,
   listNotificationFor,
 } from './seats.ts';
 
@@ -118,7 +118,7 @@ test('the result does not depend on batching or on duplicated steps', () => {
   fc.assert(stories, { seed: 29, numRuns: 500 });
 });
 
-test.each<[string, List, string, string, string, ListNotification | null]>([
+test.each<[string, List, string, string, string, SeatEvent | null]>([
   ['the author, that all seats are taken', task, 'ben-1', 'ben+1', 'ann', { kind: 'full' }],
   ['the author only once', task, 'ben+1', 'cleo+1', 'ann', null],
   ['nobody else', task, 'ben-1', 'ben+1', 'ben', null],

@@ -73,7 +73,7 @@ export function isFull({ options }: List): boolean {
 }
 
 /** A notification about a list for one person. */
-export type ListNotification =
+export type SeatEvent =
   /** All seats of the person's own list are taken now. */
   | { readonly kind: 'full' }
   /** The person has moved from the waiting list to a seat of this option. */
@@ -86,7 +86,7 @@ export function listNotificationFor(
   self: PersonKey,
   owner: PersonKey,
   { before, now }: { readonly before: List; readonly now: List },
-): ListNotification | null {
+): SeatEvent | null {
   for (const option of now.options) {
     const was = before.options.find(({ number }) => number === option.number);
     if (was === undefined) continue;

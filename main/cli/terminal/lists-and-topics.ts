@@ -8,7 +8,7 @@ import type {
 } from '../../../shared/model.ts';
 import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
 import type { Payload } from '../../../shared/record/payload.ts';
-import { findTopicByName } from '../../../shared/record/topics.ts';
+import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/replica-host/commands/list-commands.ts';
 import { badCommandAsync } from '../../peer/replica-host/commands/command-errors.ts';

@@ -41,7 +41,7 @@ const MISSED_MS = 60_000;
 
 /** The view before any row is loaded. */
 export const EMPTY_CONVERSATION_VIEW: ConversationView = {
-  numbering: 0,
+  rowGeneration: 0,
   seq: 0,
   places: 0,
   end: null,
@@ -87,14 +87,14 @@ interface OrderedPending extends FoldedPending {
 }
 
 /** The numbering of the first conversation that an app opens. */
-export const FIRST_NUMBERING = 1;
+export const FIRST_ROW_GENERATION = 1;
 
 /** App-wide counter, so that every numbering of rows has a unique id. */
-let numberings = FIRST_NUMBERING - 1;
+let rowGenerations = FIRST_ROW_GENERATION - 1;
 
-function newNumbering(): number {
-  numberings += 1;
-  return numberings;
+function newRowGeneration(): number {
+  rowGenerations += 1;
+  return rowGenerations;
 }
 
 /** The conversation of one open group. */
@@ -356,9 +356,9 @@ export class Conversation {
     }
     // A renderer that returns from a topic has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
-    const numbering = isNew ? newNumbering() : this.#allTopics.numbering;
+    const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];
-    this.#allTopics = { numbering, seq, places, end, rows: lastRows(known, places) };
+    this.#allTopics = { rowGeneration, seq, places, end, rows: lastRows(known, places) };
     const isBehind = this.#allTopics.rows.length === 0;
     this.#emitted = isBehind
       ? known.filter(({ place }) => place > places - NEWEST_MAX)
@@ -379,8 +379,8 @@ export class Conversation {
     const { isFresh, isShifted, places, rows, skipped, topic } = change;
     const before = isFresh ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
-    const numbering = before?.numbering ?? newNumbering();
-    this.#topic = { numbering, topic, seq, places, end: null, rows: lastRows(known, places) };
+    const rowGeneration = before?.rowGeneration ?? newRowGeneration();
+    this.#topic = { rowGeneration, topic, seq, places, end: null, rows: lastRows(known, places) };
     return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }

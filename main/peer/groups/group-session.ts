@@ -477,7 +477,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
-  #clocksOf(peer: Peer): Clocks {
+  #mergeAndSaveClockOffsets(peer: Peer): Clocks {
     const { ahead, now } = peer.clocks;
     const known = Object.entries({ ...this.#stored()?.clocks, ...ahead });
     const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));
@@ -510,9 +510,9 @@ export class GroupSession implements GroupHandlers {
       read: async (from) => {
         const instance = await peer.whenRunning();
         const packed = await instance.history.packedEntries(from);
-        return { packed, decided: instance.decisionsFrom(from), clocks: this.#clocksOf(instance) };
+        return { packed, decided: instance.decisionsFrom(from), clocks: this.#mergeAndSaveClockOffsets(instance) };
       },
-      clocks: () => this.#clocksOf(peer.latestInstance),
+      clocks: () => this.#mergeAndSaveClockOffsets(peer.latestInstance),
       onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.emit({ kind: 'rows-changed', payload: change });

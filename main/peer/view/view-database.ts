@@ -24,7 +24,7 @@ import {
 } from '../../../shared/view/fold.ts';
 import {
   type Place,
-  type ProtocolRun,
+  type ProtocolSummary,
   type Row,
   TOPIC_UNREAD_MAX,
 } from '../../../shared/view/row.ts';
@@ -134,7 +134,7 @@ export class ViewDatabase {
   }
 
   /** Elections and voter-set changes since the last row. */
-  get end(): ProtocolRun | null {
+  get end(): ProtocolSummary | null {
     return this.#state.view.end;
   }
 

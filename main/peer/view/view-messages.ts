@@ -17,7 +17,7 @@ import type {
 import type { Decisions } from '../../../shared/record/roster.ts';
 import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
 import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
-import type { Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
+import type { Place, ProtocolSummary, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 
 /** The log that a view projects. */
@@ -81,7 +81,7 @@ export interface ViewChange {
   /** The place of the last row. */
   readonly places: Place;
   /** Elections and voter-set changes since the last row. */
-  readonly end: ProtocolRun | null;
+  readonly end: ProtocolSummary | null;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */

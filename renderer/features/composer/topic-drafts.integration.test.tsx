@@ -40,10 +40,10 @@ function show(part: Partial<GroupSnapshot> = {}): void {
 
 /** Switches topics as the main process does: a new row numbering, then a snapshot. */
 async function turnTo(topic: string | null, part: Partial<GroupSnapshot> = {}): Promise<void> {
-  const numbering = fake.answers.snapshot.conversation.numbering + 1;
-  const conversation = { ...conversationOf([]), numbering, ...(topic !== null && { topic }) };
+  const rowGeneration = fake.answers.snapshot.conversation.rowGeneration + 1;
+  const conversation = { ...conversationOf([]), rowGeneration, ...(topic !== null && { topic }) };
   fake.answers.snapshot = snapshot({ status: status({ topics }), conversation, ...part });
-  await act(async () => fake.emit('rows-changed', { ...changeTo(), numbering }));
+  await act(async () => fake.emit('rows-changed', { ...changeTo(), rowGeneration }));
 }
 
 test('text and reply target are saved per topic, and do not carry over', async () => {

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
-import type { ProtocolRun } from '../../../shared/view/row.ts';
+import type { ProtocolSummary } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { deliveryOf } from '../../store/conversation/delivery.ts';
@@ -181,7 +181,7 @@ function GapLine() {
 }
 
 /** One summary line for any number of consecutive elections and voter set changes. */
-function RunLine({ run }: { readonly run: ProtocolRun }) {
+function RunLine({ run }: { readonly run: ProtocolSummary }) {
   const { from, to } = run;
   const words = useChat((state) => describeRun(state.status, run));
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);

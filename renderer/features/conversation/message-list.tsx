@@ -71,8 +71,8 @@ interface MessageListProps {
 
 /** The list and its overlays. Remounts when the row numbering changes, which invalidates all list state. */
 export function MessageList(props: MessageListProps) {
-  const numbering = useChat((state) => state.conversation.numbering);
-  return <NumberedList key={numbering} {...props} />;
+  const rowGeneration = useChat((state) => state.conversation.rowGeneration);
+  return <NumberedList key={rowGeneration} {...props} />;
 }
 
 function NumberedList(props: MessageListProps) {

@@ -27,7 +27,7 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
 
 /** The user's early messages; in a direct chat, below the first texts of the other person. */
 export function EarlyMessages() {
-  const { deleteEarly } = useActions();
+  const { deleteEarlyMessage } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
   // No request by mail is under way.
@@ -48,7 +48,7 @@ export function EarlyMessages() {
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
         ? { ...message, face: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
-        : { ...message, face: self, tick: 'sending', onDelete: () => void deleteEarly({ index }) },
+        : { ...message, face: self, tick: 'sending', onDelete: () => void deleteEarlyMessage({ index }) },
     ),
   ];
   return (
@@ -83,7 +83,7 @@ function useEarlyMessages(): readonly EarlyMessage[] {
 /** A text-only composer: files and lists need an open group. */
 export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const wantsInvitation = needsInvitation(phase);
-  const { openLink, saveDraft, sendEarly } = useActions();
+  const { openLink, saveDraft, queueEarlyMessage } = useActions();
   const group = useChat(groupTitle);
   const [text, setText] = useState(useChat((state) => state.draft));
   const field = useRef<HTMLTextAreaElement>(null);
@@ -119,7 +119,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   function send(event: { readonly preventDefault: () => void }): void {
     event.preventDefault();
     if (!isReady) return;
-    void sendEarly({ text: storedText(text) });
+    void queueEarlyMessage({ text: storedText(text) });
     change('');
   }
 

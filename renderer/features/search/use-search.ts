@@ -23,7 +23,7 @@ interface Result extends SearchResult {
   readonly query: string;
   readonly hasOlder: boolean;
   /** The row numbering to which the hits' positions refer. */
-  readonly numbering: number;
+  readonly rowGeneration: number;
   /** Highest final sequence number covered; 0 while older messages are still being indexed. */
   readonly searched: Seq;
 }
@@ -133,7 +133,7 @@ function useWithNew(result: Result | null, limit: number) {
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */
 function useResult(query: string, limit: number) {
   const { search } = useActions();
-  const numbering = useChat((state) => state.conversation.numbering);
+  const rowGeneration = useChat((state) => state.conversation.rowGeneration);
   const seq = useChat((state) => state.conversation.seq);
   const last = useRef(seq);
   last.current = seq;
@@ -152,13 +152,13 @@ function useResult(query: string, limit: number) {
       if (!isWanted) return;
       const searched = found.isComplete ? upTo : 0;
       const hasOlder = found.hits.length === limit;
-      const newest = { ...found, query, hasOlder, numbering, searched };
+      const newest = { ...found, query, hasOlder, rowGeneration, searched };
       setResult((before) => withOlder(newest, before));
     });
     return () => {
       isWanted = false;
     };
-  }, [limit, numbering, round, search, query]);
+  }, [limit, rowGeneration, round, search, query]);
 
   const isOutdated = result !== null && result.searched !== seq;
   // A throttle, not a debounce: the timer starts with each result, and further messages don't reset it.
@@ -188,7 +188,7 @@ function useResult(query: string, limit: number) {
 
 /** Keeps the older hits of the previous result when a search is repeated, unless that could leave a gap. */
 function withOlder(newest: Result, before: Result | null): Result {
-  const isSame = newest.query === before?.query && newest.numbering === before.numbering;
+  const isSame = newest.query === before?.query && newest.rowGeneration === before.rowGeneration;
   if (!isSame || !newest.hasOlder) return newest;
   const end = newest.hits.at(-1)?.row.place ?? 0;
   const older = before.hits.filter(({ row }) => row.place < end);

@@ -39,7 +39,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
 }
 
 export const EMPTY_CONVERSATION: Conversation = {
-  numbering: 0,
+  rowGeneration: 0,
   seq: 0,
   places: 0,
   end: null,
@@ -93,13 +93,13 @@ export function isPageComplete({ pages, places }: Conversation, page: number): b
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: Conversation,
-  { end, isShifted, numbering, places, rows, seq, settled }: RowsChange,
+  { end, isShifted, rowGeneration, places, rows, seq, settled }: RowsChange,
 ): Conversation {
   const final = new Set(settled);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
-  const changed = { ...conversation, numbering, seq, places, end, pages, newestIn };
+  const changed = { ...conversation, rowGeneration, seq, places, end, pages, newestIn };
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 

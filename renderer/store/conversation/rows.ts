@@ -9,7 +9,7 @@ import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
 import { rowAsText } from '../../../shared/view/row-text.ts';
-import type { MessageRowContent, Place, ProtocolRun, Row } from '../../../shared/view/row.ts';
+import type { MessageRowContent, Place, ProtocolSummary, Row } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
@@ -41,7 +41,7 @@ export interface MessageRow {
   /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
   /** Protocol events since the row above. */
-  readonly protocol: ProtocolRun | null;
+  readonly protocol: ProtocolSummary | null;
 }
 
 /** A text message, signed or not. */
@@ -59,7 +59,7 @@ export interface SystemRow {
   readonly id: MessageId;
   readonly seq: Seq;
   readonly sentAt: number;
-  readonly protocol: ProtocolRun | null;
+  readonly protocol: ProtocolSummary | null;
   readonly about: SystemNote;
 }
 
@@ -103,7 +103,7 @@ export interface RowWithContext {
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowGap: boolean;
   /** For the last final row: the protocol events after it. */
-  readonly end: ProtocolRun | null;
+  readonly end: ProtocolSummary | null;
 }
 
 export function rowWithContext(conversation: Conversation, place: Place): RowWithContext {
@@ -307,7 +307,7 @@ function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): 
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */
-export function describeRun(status: PeerStatus | null, run: ProtocolRun): string {
+export function describeRun(status: PeerStatus | null, run: ProtocolSummary): string {
   const { away, back, elections, leader } = run;
   const parts = [
     ...(elections > 1 ? [t.rows.elections(elections)] : []),

@@ -4,7 +4,7 @@
  */
 import { type ByteSource, unlessMalformed } from '../../../shared/files/bytes.ts';
 import { headerOfHeif, heifFormatOf } from '../../../shared/files/heif.ts';
-import { sanitiseFileName } from '../../../shared/files/names.ts';
+import { sanitizeFileName } from '../../../shared/files/names.ts';
 import { probe } from '../../../shared/files/probe.ts';
 import { readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
 import {
@@ -79,7 +79,7 @@ export async function probeAttachment(file: File): Promise<AttachmentMetadata> {
 /** The metadata for a plain file, which is not displayed inline. */
 export function plainFileMetadata({ name }: Pick<File, 'name'>): AttachmentMetadata {
   return {
-    name: sanitiseFileName(name),
+    name: sanitizeFileName(name),
     media: 'file',
     width: 0,
     height: 0,

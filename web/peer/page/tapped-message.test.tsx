@@ -62,9 +62,9 @@ test('it is shown in its topic', async () => {
     name: 'showTopic',
     args: { group: 'lake', topic: TRIP.id },
   });
-  const conversation = conversationOf([], { numbering: 2, topic: TRIP.id });
+  const conversation = conversationOf([], { rowGeneration: 2, topic: TRIP.id });
   fake.answers.snapshot = { ...fake.answers.snapshot, conversation, pending: [late] };
-  fake.emit('rows-changed', { ...changeTo(), numbering: 2 });
+  fake.emit('rows-changed', { ...changeTo(), rowGeneration: 2 });
   await expect.poll(() => state().destination).toMatchObject({ place: 1 });
 });
 

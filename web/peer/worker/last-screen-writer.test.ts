@@ -98,7 +98,7 @@ test('a torn file, or one of another build, is not shown', () => {
 test('a group is left out while it is closing, or while a deleted text is still pending', () => {
   const regretted = waitingMessage('regretted');
   const deletion = waitingMessage('', { payload: { kind: 'deletion', message: regretted.id } });
-  const closing = snapshot({ conversation: conversationOf([], { numbering: 0 }) });
+  const closing = snapshot({ conversation: conversationOf([], { rowGeneration: 0 }) });
   const { disk, read } = cacheOf({ closing, club: snapshot({ pending: [regretted, deletion] }) });
   expect([read('closing'), read('club')]).toEqual([null, null]);
   expect(disk.text).not.toContain('regretted');

@@ -4,7 +4,7 @@
  * hidden.
  */
 import { Alarm } from '../../../main/peer/clock.ts';
-import { FIRST_NUMBERING } from '../../../main/peer/groups/conversation.ts';
+import { FIRST_ROW_GENERATION } from '../../../main/peer/groups/conversation.ts';
 import { disconnectedStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
@@ -84,7 +84,7 @@ export class LastScreenWriter {
 function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
   if (snapshot === null) return null;
   const { conversation, pending, presence, status } = snapshot;
-  const isOpen = status !== null && conversation.numbering >= FIRST_NUMBERING;
+  const isOpen = status !== null && conversation.rowGeneration >= FIRST_ROW_GENERATION;
   // A pending message keeps its text even if a pending deletion targets it, and deleted text must not be cached.
   const hasDeletion = pending.some(({ payload }) => payload.kind === 'deletion');
   if (!isOpen || hasDeletion || pending.length > PENDING_MAX) return null;
@@ -94,7 +94,7 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
     // Another numbering would reset the list when the worker's snapshot arrives.
     conversation: {
       ...conversation,
-      numbering: FIRST_NUMBERING,
+      rowGeneration: FIRST_ROW_GENERATION,
       rows: conversation.rows.slice(-ROWS_MAX),
     },
     presence: { ...presence, typing: [], seenBy: [] },

@@ -47,7 +47,7 @@ import { moveMessages } from './move-messages.ts';
 interface ChatComposer {
   readonly textOf: (ref: GroupRef, topic: undefined) => string;
   readonly returnToDraft: (args: Args<'returnToDraft'>) => void;
-  readonly sendEarly: (args: Args<'sendEarly'>) => void;
+  readonly queueEarlyMessage: (args: Args<'queueEarlyMessage'>) => void;
 }
 
 export interface DirectServiceDeps {
@@ -360,7 +360,7 @@ export class DirectService {
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
-        window().composer.sendEarly({ group: other?.group.ref ?? '', text });
+        window().composer.queueEarlyMessage({ group: other?.group.ref ?? '', text });
       settings.saveEarly(chat, []);
       await manager.drop(joining);
     }

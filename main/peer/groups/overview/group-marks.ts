@@ -76,7 +76,7 @@ export class GroupMarks implements MarkHandlers {
     if (!isOn || this.#stored === null || this.saved.includes(message)) return true;
     if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
     store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
-    emit({ kind: 'saved-changed', payload: this.saved });
+    emit({ kind: 'bookmarks-changed', payload: this.saved });
     return true;
   }
 
@@ -87,7 +87,7 @@ export class GroupMarks implements MarkHandlers {
     const kept = all.filter(({ group, message }) => group !== this.#ref || !removed.has(message));
     if (kept.length === all.length) return;
     store.saveBookmarks(kept);
-    emit({ kind: 'saved-changed', payload: this.saved });
+    emit({ kind: 'bookmarks-changed', payload: this.saved });
   }
 
   get #stored(): GroupSettings | null {

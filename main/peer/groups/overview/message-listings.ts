@@ -24,7 +24,7 @@ const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-pending',
   'phase-changed',
   'rows-changed',
-  'saved-changed',
+  'bookmarks-changed',
 ]);
 
 export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {

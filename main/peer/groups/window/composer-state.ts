@@ -54,15 +54,15 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   }
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
-  sendEarly({ group: ref, text }: Args<'sendEarly'>): null {
+  queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
     this.#changeEarly(ref, (early) => [...early, { kind: 'queued', text }]);
-    this.flushEarly(ref);
+    this.sendQueuedMessages(ref);
     this.#options.manager.get(ref)?.postGreetings();
     return null;
   }
 
   /** Deletes a queued text. A greeting can't be deleted, since a member may have it already. */
-  deleteEarly({ group: ref, index }: Args<'deleteEarly'>): null {
+  deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
     this.#changeEarly(ref, (early) =>
       early.filter(({ kind }, i) => i !== index || kind === 'greeting'),
     );
@@ -85,7 +85,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
    * Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. The
    * peer sends the greetings itself.
    */
-  flushEarly(ref: GroupRef): void {
+  sendQueuedMessages(ref: GroupRef): void {
     const { store, manager } = this.#options;
     const group = manager.get(ref);
     if (group?.phase.kind !== 'open') return;

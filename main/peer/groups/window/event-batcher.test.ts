@@ -35,7 +35,7 @@ function final(...places: number[]): RendererEvent {
 function finalIn(group: string, ...places: number[]): RendererEvent {
   const rows = places.map((place) => ({ place, id: `m${place}` }) as Row);
   const last = places.at(-1) ?? 0;
-  const view = { numbering: 1, seq: last, places: last, end: null, rows };
+  const view = { rowGeneration: 1, seq: last, places: last, end: null, rows };
   const settled = rows.map(({ id }) => id);
   return { kind: 'rows-changed', group, payload: { ...view, settled, skipped: null, missedTo: 0 } };
 }

@@ -72,7 +72,7 @@ function* mergePendingEvents(events: readonly RendererEvent[]): Generator<Render
 function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
   const [before, now] = [first.payload, second.payload];
-  if (first.group !== second.group || before.numbering !== now.numbering) return null;
+  if (first.group !== second.group || before.rowGeneration !== now.rowGeneration) return null;
   // The second may contain rows of messages that the first counted as skipped.
   if (before.skipped !== null || now.skipped !== null) return null;
   // The first change's rows have moved to other positions.

@@ -258,7 +258,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     const { store, manager } = this.#options;
     this.listings.onGroupEvent(event);
-    if (event.kind === 'phase-changed') this.composer.flushEarly(ref);
+    if (event.kind === 'phase-changed') this.composer.sendQueuedMessages(ref);
     if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);

@@ -23,7 +23,7 @@ import { ReadBudget } from './read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
 import { FRAME_LIMITS } from './request-queue.ts';
-import { StrictServers } from './strict-servers.ts';
+import { RateLimitedServers } from './rate-limited-servers.ts';
 import { Subscriber } from './subscriber.ts';
 import { WriteLimiter } from './write-limiter.ts';
 
@@ -57,7 +57,7 @@ class RelayPool implements Relays {
   readonly #relays = new Map<string, Relay>();
   /** Keyed by host and port, so that equivalent URLs share one rate limit. */
   readonly #limits = new Map<string, ServerLimits>();
-  readonly #strict: StrictServers;
+  readonly #strict: RateLimitedServers;
   readonly #posts = new PostQueue();
   readonly #probes = new Map<
     string,
@@ -70,7 +70,7 @@ class RelayPool implements Relays {
     this.#isAllowed = (url) =>
       allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
     this.#log = log;
-    this.#strict = new StrictServers(folder, log);
+    this.#strict = new RateLimitedServers(folder, log);
     this.#webSockets = webSockets;
   }
 

@@ -2,7 +2,7 @@
 import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
 import { type BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
-import type { StrictServers } from './strict-servers.ts';
+import type { RateLimitedServers } from './rate-limited-servers.ts';
 
 const LIMITS: BucketLimits = { capacity: 10, rate: 10 / 60 };
 const STRICT_LIMITS: BucketLimits = { capacity: 6, rate: 3 / 60 };
@@ -35,13 +35,13 @@ export class WriteLimiter {
   readonly ephemeralBackoff: Backoff = new Backoff();
   readonly #backoff = new Backoff();
   readonly #server: string;
-  readonly #strict: StrictServers;
+  readonly #strict: RateLimitedServers;
   readonly #bucket = new TokenBucket(LIMITS, monotonicNow());
   readonly #strictBucket = new TokenBucket(STRICT_LIMITS, monotonicNow());
   #fault: WriteFault | null = null;
   #isTestDue = false;
 
-  constructor(server: string, strict: StrictServers) {
+  constructor(server: string, strict: RateLimitedServers) {
     this.#server = server;
     this.#strict = strict;
   }

@@ -152,7 +152,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
       expect(session.view().groups).toMatchObject([{ early: [{ isPosted: true }] }]);
     });
   valueOf(await session.startScreen.joinGroup({ ...form, invite: first }));
-  session.composer.sendEarly({ group: session.selected ?? '', text: 'hi' });
+  session.composer.queueEarlyMessage({ group: session.selected ?? '', text: 'hi' });
   await untilPosted();
   const posted = world.watch();
   valueOf(await session.startScreen.joinGroup({ ...form, invite: second }));

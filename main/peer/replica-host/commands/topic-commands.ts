@@ -19,9 +19,9 @@ import {
 } from '../../../../shared/record/topic.ts';
 import {
   findTopicByName,
-  normaliseTopicName,
+  normalizeTopicName,
   TOPICS_MAX,
-} from '../../../../shared/record/topics.ts';
+} from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
 import type { History } from '../history.ts';
@@ -88,7 +88,7 @@ export class TopicCommands implements TopicHandlers {
    */
   #freeId(name: string): TopicId {
     for (let attempt = 0; ; attempt++) {
-      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${normaliseTopicName(name)}`)));
+      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${normalizeTopicName(name)}`)));
       if (this.#find(id) === undefined) return id;
     }
   }
@@ -169,5 +169,5 @@ export class TopicCommands implements TopicHandlers {
 }
 
 function topicNameError(name: string): Rejection | null {
-  return nameError(name) ?? (normaliseTopicName(name) === '' ? EMPTY_NAME : null);
+  return nameError(name) ?? (normalizeTopicName(name) === '' ? EMPTY_NAME : null);
 }

@@ -8,7 +8,7 @@ import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts'
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
-import { LearnerDirectory } from '../../../../shared/record/learners.ts';
+import { LearnerDirectory } from '../../../../shared/record/learner-directory.ts';
 import { Roster } from '../../../../shared/record/roster.ts';
 import {
   forkPointsOf,

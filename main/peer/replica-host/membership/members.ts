@@ -23,7 +23,7 @@ import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { AliasDirectory } from '../../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../../shared/record/group-profile.ts';
 import { FEATURES, isControlRecord, RETIREMENT } from '../../../../shared/record/record.ts';
-import { Topics } from '../../../../shared/record/topics.ts';
+import { Topics } from '../../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { PeerNetwork } from '../runtime/network.ts';

@@ -27,13 +27,13 @@ interface TopicStep {
 }
 
 /** Normalises a name: names with the same result denote the same topic. */
-export function normaliseTopicName(name: string): string {
+export function normalizeTopicName(name: string): string {
   return sanitizeLine(name).toLowerCase();
 }
 
 export function findTopicByName(topics: Iterable<TopicView>, name: string): TopicView | undefined {
-  const wanted = normaliseTopicName(name);
-  return [...topics].find((topic) => normaliseTopicName(topic.name) === wanted);
+  const wanted = normalizeTopicName(name);
+  return [...topics].find((topic) => normalizeTopicName(topic.name) === wanted);
 }
 
 type Rights = Pick<

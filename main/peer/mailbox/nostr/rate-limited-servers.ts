@@ -10,7 +10,7 @@ const STRICT_MS = DAY_MS;
 /** Each server with the time of its last refusal. */
 const SCHEMA = v.array(v.tuple([v.string(), v.number()]));
 
-export class StrictServers {
+export class RateLimitedServers {
   readonly #folder: string | null;
   readonly #log: Logger;
   #refusedAt = new Map<string, number>();

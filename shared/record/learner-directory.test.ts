@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
-import { LearnerDirectory } from './learners.ts';
+import { LearnerDirectory } from './learner-directory.ts';
 import { BROWSER_POLICY, encodeRecord, LEARNER } from './record.ts';
 
 const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];

@@ -5,7 +5,7 @@ import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
 import { encodeTopicAction, type Filings, type TopicAction, topicOf } from './topic.ts';
-import { findTopicByName, Topics } from './topics.ts';
+import { findTopicByName, Topics } from './topic-directory.ts';
 
 const topic = 'c0ffee00c0ffee00';
 const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
