@@ -170,8 +170,8 @@ export class Peer {
   }
 
   /**
-   * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every own
-   * message is accepted or refused. Idempotent.
+   * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every message that the user
+   * has submitted is either accepted or refused. Idempotent.
    */
   close(): Promise<void> {
     return this.#components.shutdown.close();

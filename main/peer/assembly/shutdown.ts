@@ -1,4 +1,4 @@
-/** The ways in which a peer ends: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
+/** The ways in which a peer shuts down: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';

@@ -130,7 +130,7 @@ export class Startup {
     return ok(null);
   }
 
-  /** A joining peer has learnt its group from a member, and binds its folder to it. */
+  /** Binds the data folder of a joining peer to the group whose identity it has received from a member. */
   async join(learned: Group): Promise<void> {
     const { group } = this.#deps;
     group.enter(learned);
@@ -148,8 +148,8 @@ export class Startup {
     await Promise.all([closed, this.join(learned)]);
     const listening = lifecycle.isOver ? ok(null) : await network.listen();
     if (!listening.ok) lifecycle.fail(listening.error);
-    // The welcome's receipt acknowledges the greetings, but a receipt applies only to messages that are already durable on this
-    // peer.
+    // The welcome mail carries a receipt that acknowledges the greetings (the messages sent with the join request). A receipt applies
+    // only to messages that are already durable on this peer, so wait for that first.
     await this.#deps.greetings.stored();
   }
 
@@ -238,7 +238,7 @@ export class Startup {
     this.#deps.mailbox.afterStart();
   }
 
-  /** With a mailbox, a new leader numbers its pending messages in the order in which the screens show them. */
+  /** With a mailbox, a new leader assigns sequence numbers to its pending messages in the order in which the UI displays them. */
   #orderBacklog(messages: readonly Message[]): readonly Message[] {
     const { group, mailbox } = this.#deps;
     return mailbox.isOn

@@ -86,7 +86,7 @@ interface OrderedPending extends FoldedPending {
   readonly messages: readonly PendingMessage[];
 }
 
-/** The numbering of the first conversation that an app opens. */
+/** The `rowGeneration` of the first conversation that the app opens. A generation identifies one numbering of the rows. */
 export const FIRST_ROW_GENERATION = 1;
 
 /** App-wide counter, so that every numbering of rows has a unique id. */
@@ -108,7 +108,7 @@ export class Conversation {
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #unprojected = new Map<MessageId, Seq>();
   #allTopics = EMPTY_CONVERSATION_VIEW;
-  /** The newest rows that were emitted. While the projection catches up, they end before its last place. */
+  /** The newest rows that were emitted. While the projection catches up, they stop short of its last row. */
   #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;
@@ -162,7 +162,7 @@ export class Conversation {
     await this.unread.recount();
   }
 
-  /** Takes entries that have just become final, in order. */
+  /** Handles entries that have just become final, in log order. */
   addFinal(entries: readonly Entry[]): void {
     const { newAfter } = this.unread;
     for (const entry of entries) {
@@ -200,7 +200,7 @@ export class Conversation {
     return message;
   }
 
-  /** Deletions need no quorum: the log has dropped their texts already, and the view follows. */
+  /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
   #erase(pending: readonly PendingMessage[]): void {
     const deletions = pending.flatMap(({ author, payload }) =>
       payload.kind === 'deletion' ? [{ ...payload, author }] : [],
@@ -354,7 +354,7 @@ export class Conversation {
       this.#ordered = null;
       this.unread.noteSettled(id);
     }
-    // A renderer that returns from a topic has none of these rows.
+    // A renderer that switches from a topic back to the all-topics view has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];

@@ -1,6 +1,6 @@
 /**
- * Local discovery for the whole app: its groups find their members in the network, can be made visible for a while, and
- * take join requests. The onboarding screen lists the visible groups of others.
+ * Local network discovery for the whole app. Groups use it to find their members, can be made visible for a limited time, and then
+ * receive join requests. The onboarding screen lists other people's visible groups.
  */
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
@@ -16,8 +16,8 @@ const VISIBLE_MS = 15 * 60_000;
 /** Join requests that may be pending at once; further ones are refused. */
 const REQUESTS_MAX = 10;
 /**
- * Join requests a minute. A man in the middle who keeps retrying would hit the right number after some thousand
- * attempts.
+ * Rate limit on join requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
+ * thousand attempts.
  */
 const REQUESTS_A_MINUTE = 20;
 

@@ -115,7 +115,7 @@ export class GroupManager {
     await Promise.all(this.list().map(({ mailbox }) => mailbox.flush()));
   }
 
-  /** The groups with valid invites that no other peer could admit if this app quit. */
+  /** The groups with valid invites whose holders no other peer could admit if this app quit. */
   get groupsWithoutOtherAdmitter(): readonly GroupSession[] {
     return this.list().filter(({ isOnlyAdmitter }) => isOnlyAdmitter);
   }

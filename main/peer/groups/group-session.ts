@@ -181,7 +181,7 @@ export class GroupSession implements GroupHandlers {
     return peers.some(isLive);
   }
 
-  /** Whether there are valid invites that only this peer can admit right now. */
+  /** Whether there are valid invites whose holders only this peer could admit right now. */
   get isOnlyAdmitter(): boolean {
     if (this.phase.kind !== 'open' || this.hasMembershipEnded || this.hasConnectedPeer)
       return false;
@@ -297,7 +297,7 @@ export class GroupSession implements GroupHandlers {
     return null;
   }
 
-  /** Writes at once: the mailbox does not read a refused request again. */
+  /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
   #storeTurnedAway(turnedAway: readonly StoredTurnedAway[]): void {
     this.#options.store.updateGroupNow(this.ref, { turnedAway });
     this.#options.changed();
@@ -403,7 +403,7 @@ export class GroupSession implements GroupHandlers {
       },
       onOpened: ({ params }, peer, hasWaited) => {
         this.#onStatus(peer.status());
-        // A direct chat was on screen before the admission, and its next message notifies.
+        // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
         if (hasWaited && this.directChat.colours === undefined)
           notifier.onAdmitted(this.ref, inviteGroupName(params.inviteLink));
       },

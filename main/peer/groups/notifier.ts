@@ -1,7 +1,7 @@
 /**
- * Decides which messages get a desktop notification, and its text. Only other members' messages that the user is not
- * looking at qualify. Per group, the first notifies at once and later ones are throttled into batches. Messages missed
- * while offline get one summary. A notification never reveals more than the settings allow.
+ * Decides which messages get a desktop notification, and its text. Only other members' messages that the user is not looking at
+ * qualify. In each group, the first message is notified at once, and later ones are throttled into batches. Messages missed while
+ * offline get one summary. A notification never reveals more than the settings allow.
  */
 import type {
   NotificationLevel,
@@ -71,7 +71,7 @@ type Batch = Map<MessageId, NotifiableMessage>;
 const THROTTLE_MS = 5_000;
 /** Debounce of the summary: it shows once no missed message has arrived for this long, milliseconds. */
 const SUMMARY_DEBOUNCE_MS = 3_000;
-/** How long a device that is not in use waits for another one to read a message, milliseconds. */
+/** How long an idle device delays a notification, in case the user reads the message on another device; milliseconds. */
 const HOLD_MS = 10_000;
 /** Longest part of a message that is shown, UTF-16 units. */
 const NOTIFICATION_PREVIEW_LENGTH = 200;
@@ -83,7 +83,7 @@ export class Notifier {
   /** The throttled groups, each with the messages that arrived since its last notification. */
   readonly #throttled = new Map<GroupRef, Batch>();
   #missed: Batch | null = null;
-  /** The messages that wait for another of the user's devices, by group. */
+  /** The messages whose notifications are delayed in case the user reads them on another device, by group. */
   readonly #held = new Map<GroupRef, Batch>();
   /** Where the user has last read anything; null before that. */
   #lastReadWhere: 'here' | 'elsewhere' | null = null;

@@ -187,7 +187,10 @@ export class PresenceTracker {
     this.#options.changed();
   }
 
-  /** Records a member's letter. Its time tells when its sender was reading, so it counts only where read receipts are shared. */
+  /**
+   * Records activity from a member's mailbox letter. Its timestamp reveals when the sender was reading, so it is used only if both
+   * sides share read receipts.
+   */
   noteLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
     if (hasReadMark && this.#options.settings().showReading) this.noteActive(who, at);
   }
@@ -206,7 +209,7 @@ export class PresenceTracker {
     this.#options.changed();
   }
 
-  /** The mark never falls: a message that is final for its reader may still be pending here. */
+  /** The read mark never decreases: a message that is final for its reader may still be pending here. */
   #notePendingReads(who: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#options.self() ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });

@@ -127,7 +127,7 @@ export const groupSchema = v.object({
   clocks: v.optional(v.record(v.string(), number)),
   /** The app has already warned about closing while invites are outstanding. */
   doorExplained: v.optional(v.boolean()),
-  /** The people whom the user's invites have turned away. */
+  /** The people who were refused because one of the user's invites was expired or used up. */
   turnedAway: v.optional(
     v.array(
       v.object({

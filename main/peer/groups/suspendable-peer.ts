@@ -154,7 +154,7 @@ class SuspendablePeer implements PeerHandle {
   async #suspend(): Promise<void> {
     // No member depends on a peer that has not joined yet or has diverged, so it is not suspended.
     const { commit, diverged } = this.#peer.status();
-    // Leaving would post the queued mail, so a peer that stays must flush it.
+    // A graceful leave would post the queued mail, so a peer that is not suspended must flush it explicitly.
     if (commit === 0 || diverged) return this.#peer.mailbox.flush();
     if (!this.#asleep || this.#closed || this.#suspension !== null) return;
     let end = (): void => undefined;

@@ -1,6 +1,6 @@
 /**
- * Notes: bytes that one device seals for some others, and that the whole group stores and forwards as NOTE records. They
- * reach devices that are never online together. The sealing code is loaded with the first note.
+ * Notes: payloads that one device encrypts (seals) for some other devices, and that the whole group stores and forwards as NOTE
+ * records. So they reach devices that are never online at the same time. The encryption code is loaded lazily, with the first note.
  */
 import { lazy } from '../../../shared/lazy.ts';
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';

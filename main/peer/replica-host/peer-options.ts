@@ -106,8 +106,8 @@ export interface PeerOptions {
    */
   readonly staysReadable?: boolean;
   /**
-   * This peer never asks for a vote, as befits a browser. If it founds or forks a group, it votes alone until the first
-   * other peer can.
+   * This peer is a learner: it never asks to become a voter, which suits a browser. If it founds or forks a group, it is the only voter
+   * until another peer can take over.
    */
   readonly learner?: boolean;
   /**

@@ -1,4 +1,4 @@
-/** The choices about a group that follow the user between devices: its mute, and its muted topics. The newest wins. Pure. */
+/** The per-group settings that are synced between the user's devices: the group's mute and its muted topics. Last writer wins. Pure. */
 import * as v from 'valibot';
 import { notificationLevel, integer, topic } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
@@ -9,8 +9,8 @@ import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 const time = integer(0, TIME_MAX);
 
 /**
- * The form in notes and in `devices.json`. `announced` is the group's notification level. `at` is when the user made the choice,
- * by that device's clock.
+ * The serialised form, in sync notes and in `devices.json`. `announced` is the group's notification level. `at` is when the user made
+ * the choice, by the clock of the device on which it was made.
  */
 export const choicesSchema = v.object({
   mute: v.optional(
@@ -23,7 +23,7 @@ export type Choices = v.InferOutput<typeof choicesSchema>;
 
 export const NO_CHOICES: Choices = { topics: {} };
 
-/** Dates the choices in which `record` differs from `known`. */
+/** Returns `known` updated with the local settings in `stored`. Each choice that differs gets a new timestamp. */
 export function withLocalChoices(
   known: Choices,
   stored: Pick<GroupSettings, 'notificationLevel' | 'mutedUntil' | 'muted'>,

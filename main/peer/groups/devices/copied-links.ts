@@ -1,6 +1,7 @@
 /**
- * Device links that the user copies, one for each group, for an iPhone's Home Screen app: it never runs together with Safari's
- * tab, so the two can't pair. Any member honours them, and nobody confirms who uses them.
+ * Device links that the user copies and pastes, one for each group, to set up an iPhone's Home Screen app. That app never runs at the
+ * same time as the Safari tab, so the two can't pair interactively. Any member admits a device that presents such a link, and there is
+ * no confirmation step.
  */
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';

@@ -54,8 +54,8 @@ export function awaitedIn({ own, peer, state }: Membership, now: number): readon
 }
 
 /**
- * This device and the chain of devices that have linked it. Empty unless the user has asked for the group here, by a link or a
- * recovery file.
+ * This device, the device that linked it, the one that linked that, and so on. Empty unless the user has requested the group on this
+ * device, with a link or a recovery file.
  */
 function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
   if (state.offeredBy.length > 0) return [];

@@ -19,7 +19,7 @@ export const profileSchema = v.object({
   id: deviceId,
   name: v.pipe(v.string(), v.maxLength(NAME_BYTES_MAX)),
   kind: v.picklist(DEVICE_KINDS),
-  /** A browser on the site, which reaches only groups that use the mailbox. */
+  /** The device is a browser peer loaded from the website. It can reach only groups that use the mailbox. */
   isOnSite: v.optional(v.boolean()),
   /** Incremented at each renaming, since notes in different groups arrive in any order. */
   version: v.optional(seq),
@@ -66,7 +66,7 @@ export const groupOfferSchema = v.object({
 /** What a device needs to join one of the user's groups. */
 export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
 
-/** Bounds `offeredBy`, which a thief could fill until the offer fits into no note. */
+/** Caps the length of `offeredBy`. Otherwise the thief of a device could pad it until the offer exceeds the size limit of a note. */
 export const OFFERED_BY_MAX = 16;
 
 /** Appends `sender`, the device whose note has carried the offer, to the offer's provenance. */
@@ -91,7 +91,7 @@ export const deviceNote = v.variant('kind', [
   /** The user has left the group. Only the memberships with these keys end, never a later one. */
   v.object({ kind: v.literal('left'), group: groupId, keys: v.array(key) }),
 
-  // In a pairing: the new device says `hello`, gets a `number`, then `groups` and a `grant` or a `refusal`, and says `done`.
+  // The pairing protocol: the new device sends `hello`, receives a `number`, then `groups` and a `grant` or a `refusal`, and sends `done`.
   v.object({ kind: v.literal('hello'), device: profileSchema }),
   v.object({ kind: v.literal('number'), number: v.pipe(v.string(), v.regex(/^\d{6}$/)) }),
   v.object({ kind: v.literal('grant'), devices: v.array(vouchedSchema), groups: seq }),

@@ -1,4 +1,4 @@
-/** What the device code needs of its host. */
+/** The dependencies that the multi-device code gets from its host. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceKind } from '../../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../../shared/model.ts';
@@ -22,11 +22,11 @@ export interface DeviceOptions {
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */
   readonly defaultName: string;
-  /** The site that has the browser peer; null if there is none. In a browser, the site that it was loaded from. */
+  /** The URL of the website that serves the browser peer; null if there is none. In a browser, the site that it was loaded from. */
   readonly site: () => string | null;
   /** The interface that new peers listen on; all if left out. */
   readonly host?: string;
-  /** Serves the page for phones to a group, and resolves with its URL. A browser can't. */
+  /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */
   readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   /** This device has begun to join a group by itself. */
   readonly onJoining: (ref: GroupRef) => void;

@@ -18,7 +18,7 @@ import {
 
 const knownDeviceSchema = v.object({
   ...vouchedSchema.entries,
-  /** A phone that loads its page from this app. */
+  /** The device is a phone that loads the web app from this app's page server. */
   isAtPage: v.optional(v.boolean()),
 });
 
@@ -28,7 +28,7 @@ const groupStateSchema = v.object({
   fork: v.optional(v.string()),
   /** The verified claims to the user's keys. */
   keys: v.record(v.string(), claimSchema),
-  /** The device that each invite made here was for, by the invite's key. */
+  /** Maps the key of each invite that this device has made to the device that it was made for. */
   issued: v.record(v.string(), deviceId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
   offeredBy: v.array(deviceId),
@@ -59,7 +59,10 @@ const stateSchema = v.object({
   spent: v.array(v.string()),
   /** This device's keys in groups that the user has left on another device. */
   leaving: v.array(v.string()),
-  /** The groups that this device had before it was linked or this file was damaged, until the user shares them. */
+  /**
+   * The groups that this device had before it was linked, or before this file was damaged. They are not shared with the user's other
+   * devices until the user agrees.
+   */
   withheld: v.array(v.string()),
   /** This device is retiring: it hands its groups over to the user's other devices, and leaves them. */
   isMoving: v.boolean(),

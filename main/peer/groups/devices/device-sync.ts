@@ -33,7 +33,7 @@ export interface DeviceSyncDeps {
   readonly offers: GroupOffers;
   readonly offered: OfferedGroups;
   readonly retirement: Retirement;
-  /** Lets the phones that load their page from this app reach a group. */
+  /** Makes a group reachable for the phones that load the web app from this app's page server. */
   readonly servePage: ((ref: GroupRef) => Promise<unknown>) | undefined;
   readonly log: Logger;
 }
@@ -138,7 +138,7 @@ export class DeviceSync {
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
     if (memberships.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') stateNotes.identify(membership, key, note);
-    // In an untrusted group, a key counts once it has proven to be a device that is known from elsewhere.
+    // In an untrusted group, notes from a key are applied only once the key is proven to belong to a device known from elsewhere.
     if (!memberships.trust().trusts(key)) return 'later';
     if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
     else if (note.kind === 'groups')

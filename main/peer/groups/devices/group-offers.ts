@@ -58,8 +58,8 @@ export class GroupOffers {
   }
 
   /**
-   * In each group the user's oldest device invites those that have never been there. The invites are saved after the notes,
-   * so a crash in between only repeats the offer.
+   * In each group, the user's oldest device invites those of the user's devices that have never been members. The invites are recorded
+   * as issued only after the notes are written, so a crash in between only repeats the offer.
    */
   async inviteMissing(all: readonly Membership[]): Promise<void> {
     const { deviceStore, memberships } = this.#deps;
@@ -130,8 +130,8 @@ export async function revokeIssued(
 }
 
 /**
- * Whether this device must invite `device`: it is the user's oldest, or has invited `device` before, which the oldest
- * may never have met.
+ * Whether this device must invite `device`. That is so if this device is the user's oldest in the group, or has invited `device`
+ * before: the oldest device may not know of `device`.
  */
 function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
   return (

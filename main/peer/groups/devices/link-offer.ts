@@ -1,6 +1,7 @@
 /**
- * Linking, on the device that has the groups. It shows a pairing link, and seals a random number for the one device that
- * answers. Only after the user has confirmed that number does it make invites, and seal them for the same key.
+ * Device linking, on the existing device, which has the groups. It shows a pairing link, and sends a random confirmation number,
+ * encrypted for the one device that answers. Only after the user has confirmed that number does it create invites, which it encrypts
+ * for the same key.
  */
 import { crypto } from '#platform/crypto';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -28,7 +29,7 @@ export interface LinkOfferDeps {
   readonly route: LinkRoute;
   /** `anywhere`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
   readonly reach: { readonly anywhere: boolean; readonly relays: readonly string[] };
-  /** What precedes the link: the address of a page with `#`, or nothing. */
+  /** The prefix of the pairing link: a web page's URL up to and including `#`, or an empty string. */
   readonly prefix: () => Promise<Result<string, PeerError>>;
   /** Records the confirmed device, and makes its invites. */
   readonly grant: (
@@ -70,7 +71,7 @@ export class LinkOffer {
     this.#show({ kind: 'waiting', link: page.value + link.value, until });
   }
 
-  /** `number` is the one on screen, so a click never confirms another request than the user saw. */
+  /** `number` is the confirmation number on screen, so a click can only confirm the request that the user saw. */
   async confirm(number: string): Promise<void> {
     const { grant, pairing } = this.#deps;
     const asker = this.#requester;

@@ -15,7 +15,7 @@ import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
-/** After this long without a number the other device counts as silent, milliseconds; by mail three times as long. */
+/** Timeout for the other device's confirmation number, milliseconds; tripled if the pairing goes through the mailbox. */
 const SILENT_MS = 10_000;
 const ENDED: readonly string[] = [
   'INVITE_EXPIRED',

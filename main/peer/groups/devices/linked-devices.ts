@@ -1,4 +1,4 @@
-/** Wires the parts that serve a user with several devices, and gathers their view. own-devices.ts loads it. */
+/** Wires up the multi-device components, and builds their view for the UI. own-devices.ts loads this module lazily. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc/devices.ts';

@@ -137,7 +137,8 @@ export class Linking {
 
   async accept(name: string): Promise<void> {
     if (this.#request?.view?.kind !== 'question') return;
-    // Checked again: a link that starts the app is opened before the groups, which show whether this device is linked.
+    // Checked again: if the link launched the app, it was handled before the groups opened, and only they show whether this device is
+    // already linked.
     if (this.#isLinked) {
       this.#request = null;
       this.#notice = { kind: 'failed', message: t.devices.request.alreadyLinked };
@@ -150,8 +151,8 @@ export class Linking {
   }
 
   /**
-   * Stops sharing the present groups until the user confirms, before a join with invites that may be a stranger's. False
-   * if this device is linked, since its other devices would share them anyway.
+   * Call before joining with invites that may come from a stranger: stops sharing this device's current groups until the user confirms.
+   * Returns false if this device is already linked, since the user's other devices would share the groups anyway.
    */
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
@@ -205,7 +206,7 @@ export class Linking {
     return page.ok ? ok(`${page.value}#`) : page;
   }
 
-  /** The device is saved before its invites leave, so that it can be retired whatever happens next. */
+  /** The device is persisted before its invites are sent, so that it can be retired whatever happens next. */
   #grant(device: DeviceProfile, route: LinkRoute): ReturnType<LinkOfferDeps['grant']> {
     const { deviceStore, memberships, offers, sync } = this.#deps;
     return sync.run(async () => {

@@ -92,11 +92,11 @@ export class OfferedGroups {
       );
     const id = inviteGroupId(offer.invite);
     const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite) === id);
-    // A group that is withheld, or not open yet, keeps the offer waiting.
+    // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
     if (isJoining || stored.length > here.length) return false;
     // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
     if (here.length > 0 && !isTrusted) return true;
-    // Both devices have joined as separate people. Only the device with the later membership joins again, so both decide alike.
+    // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
     const isEarlier = ({ status }: Membership): boolean =>
       joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
     if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))

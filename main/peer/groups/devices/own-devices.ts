@@ -25,9 +25,9 @@ import type { LinkedDevices } from './linked-devices.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
-/** The longest that a note delays the computer's sleep, milliseconds. */
+/** How long writing a read-mark note may delay system sleep, milliseconds. */
 const SLEEP_DELAY_MAX_MS = 500;
-/** The least time between two notes of a page that is hidden, milliseconds. */
+/** The minimum interval between two notes that are triggered by the browser tab becoming hidden, milliseconds. */
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
@@ -82,7 +82,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return (await this.#load()).joinGroups(offers);
   }
 
-  /** Whether the thief of a device may have made up this group. See trust.ts. */
+  /** Whether the thief of a device may have fabricated this group. See trust.ts. */
   isUntrusted(ref: GroupRef): boolean {
     return this.#linked?.isUntrusted(ref) ?? false;
   }
@@ -176,7 +176,10 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     };
   }
 
-  /** Sends the read marks, since a hidden page may be frozen or closed without notice. Throttled: a phone hides it very often. */
+  /**
+   * Sends the read marks, since a hidden browser tab may be frozen or closed without notice. Throttled, because on a phone the tab is
+   * hidden very often.
+   */
   async onHidden(): Promise<void> {
     if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_NOTE_INTERVAL_MS) return;
     if (await this.sendReadMarks()) this.#sentAt = wallNow();

@@ -1,6 +1,7 @@
 /**
- * The channel over which two devices are linked: a temporary group of these two, with no messages and no place in the group
- * list. It works wherever a group does, and its invite opens nothing else, so a link alone gives nothing away.
+ * The channel over which two devices are linked: a temporary group of just these two, which has no chat messages and is not shown in
+ * the group list. It works over every route that a group can use. Its invite gives access to nothing else, so the pairing link alone
+ * reveals nothing.
  */
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';

@@ -1,4 +1,7 @@
-/** Retires the user's devices in all groups: a lost one by a record in each, and this one by leaving. */
+/**
+ * Retires the user's devices in all groups: a lost device by writing a retirement record in each group, and this device by leaving
+ * them.
+ */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
@@ -41,7 +44,7 @@ export class Retirement {
     const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
     const all = memberships.withEveryDevice();
-    // The user was asked about each device that is not vouched for, and has kept these.
+    // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
     for (const { device } of all.flatMap(({ siblings }) => siblings))
       if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
     deviceStore.save();
@@ -147,7 +150,10 @@ async function revokeRecoveryOf(
   }
 }
 
-/** Read marks only rise, so one that a thief has set far beyond the log's end would silence the group for good. */
+/**
+ * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
+ * future messages count as read.
+ */
 function rewindFalseMarks({ group, own, stored, status }: Membership): void {
   if (
     !own.some(({ retired }) => retired === true) ||
@@ -166,7 +172,10 @@ async function revokeLinks({ peer }: Membership): Promise<void> {
   }
 }
 
-/** Whether this device must fork a group that has lost its quorum with a retired device, and has no other person to decide that. */
+/**
+ * Whether this device must fork the group: the group has lost its quorum because a voter was retired, and has no other person who could
+ * decide to fork.
+ */
 function mustFork(membership: Membership): boolean {
   const { own, siblings, status } = membership;
   const voters = new Set(status.lists.flat());

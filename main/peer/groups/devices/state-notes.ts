@@ -49,8 +49,8 @@ export class StateNotes {
   }
 
   /**
-   * Whether the user has read something here that another device may not know of. A mark that has only passed entries
-   * without a message does not count: each note moves it, and would cause the next one.
+   * Whether the user has read something here that another device may not know of. A read mark that has advanced only over entries
+   * without a chat message does not count: each note is such an entry, and so would trigger another note.
    */
   hasUnsentReadMarks(membership: Membership): boolean {
     const { group, stored, siblings, state, status } = membership;
@@ -90,7 +90,7 @@ export class StateNotes {
     return true;
   }
 
-  /** Learns which device a note's author is. A key's first proven claim counts. */
+  /** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
   identify({ stored, state }: Membership, key: PeerKey, { device, proof }: StateNote): void {
     const claim = { id: device.id, proof };
     if (!(key in state.keys) && isValidClaim(claim, stored.group, key)) state.keys[key] = claim;

@@ -1,9 +1,10 @@
 /**
  * Which of the user's devices are retired, and which are trusted. Pure.
  *
- * A thief may have made up any group that a stolen device has offered, with every key and every record in it. So once a device
- * is retired, its groups are untrusted: they make no device one of the user's, and retire no other. So are the groups that were
- * offered by a device that is known only from those. A group stays untrusted when another device passes it on.
+ * A thief may have fabricated any group that a stolen device has offered, including every key and record in it. So once a device is
+ * retired, the groups that it has offered are untrusted: their records can neither add a device to the user's devices nor retire
+ * another one. The same goes for groups offered by a device that is known only from untrusted groups. A group stays untrusted when
+ * another device passes the offer on.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, type MemberEntry, type PeerStatus } from '../../../../shared/model.ts';
@@ -29,7 +30,7 @@ interface Roster {
 }
 
 export function trustOf(known: Known, all: readonly Roster[]): Trust {
-  // A retirement in a group always counts against the only device that has offered that group.
+  // If a group was offered by one device only, a retirement of that device in that group always counts, even if the group is untrusted.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );

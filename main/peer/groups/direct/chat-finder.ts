@@ -1,4 +1,4 @@
-/** Finds the direct chats and the invitations of a member of some group, whichever group they have come through. */
+/** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../../shared/direct.ts';
 import { isCurrentMember, type PersonKey } from '../../../../shared/model.ts';
 import { personOf, personsOf, selfOf } from '../../../../shared/persons.ts';
@@ -47,7 +47,7 @@ export interface ChatFinderDeps {
 
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
-  /** The open groups that are no direct chats. */
+  /** The open groups, excluding direct chats. */
   readonly groups: readonly RunningGroup[];
   readonly chats: readonly RunningGroup[];
   /** The invitations of people who are still members. */
@@ -93,8 +93,8 @@ export class ChatFinder {
   }
 
   /**
-   * Only the founder's own devices believe what the chat's first record says about its addressee, and not if a thief may have
-   * written it, or used the invite.
+   * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
+   * and not even there if the thief of a device may have written that record or used the invite.
    */
   #isWith({ group, id, peer, status }: RunningGroup, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
@@ -174,8 +174,8 @@ export class ChatFinder {
   }
 
   /**
-   * A chat's other person in the group where the chat began, and in the shared group that delivers notes best. Outside the
-   * first, that person may not recognise the user by an alias yet.
+   * The chat's partner as a contact in up to two groups: the one where the chat began, and the shared group that is most likely to
+   * deliver a note. Outside the former, the partner may not yet have an alias by which to recognise the user.
    */
   partnersIn(chat: RunningGroup): readonly Contact[] {
     const origin = this.originOf(chat);
@@ -232,7 +232,7 @@ function isFrom({ invitation, person, via }: Received, contact: Contact): boolea
   return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
 }
 
-/** A retired device does not count: its thief could lead the user into a chat with the thief. */
+/** Aliases of a retired device are ignored: otherwise whoever stole it could trick the user into a chat with the thief. */
 function isAliasOf(
   { person, via }: Contact,
   aliases: readonly Uint8Array[],

@@ -1,4 +1,7 @@
-/** Receives the notes about direct chats, and keeps the user's answers in step between their devices. */
+/**
+ * Receives the notes about direct chats, and syncs the user's responses to invitations (ignored, closed, blocked) between their
+ * devices.
+ */
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import type { PeerKey, PersonKey } from '../../../../shared/model.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
@@ -118,7 +121,7 @@ function applyInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): voi
   }
 }
 
-/** Only the device that has sent an invitation can add its first texts, or withdraw it. */
+/** Only the device that has sent an invitation can attach the first messages to it, or withdraw it. */
 function applyUpdate(
   inbox: Inbox,
   author: PeerKey,

@@ -4,10 +4,10 @@ import { key } from '../../../../shared/ipc/schemas.ts';
 
 /** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
-/** The newest blocks and answers that one note repeats. */
+/** How many of the newest blocks, and of the newest answers to invitations, one sync note carries. */
 export const ANSWERS_MAX = 64;
 
-/** Limits on the texts that travel with an invitation. They keep it within one note, even as escaped JSON. */
+/** Limits on the first messages that are sent with an invitation. They keep it within one note, even as escaped JSON. */
 export const FIRST_TEXTS_MAX = 5;
 export const FIRST_TEXT_LENGTH_MAX = 500;
 

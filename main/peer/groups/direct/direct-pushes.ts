@@ -1,6 +1,6 @@
 /**
- * Web Push for a chat that one of its two people has not joined. A closed page neither hears of an invitation nor admits the
- * addressee, so it is notified by its subscription in the group that both are in.
+ * Web Push for a direct chat that only one of its two people has joined. A browser peer whose tab is closed can neither receive an
+ * invitation nor admit the addressee, so it gets a push notification through its subscription in the group that both people are in.
  */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
@@ -37,7 +37,10 @@ export class DirectPushes {
     }
   }
 
-  /** Notifies each inviting device when the user accepts, and again at the user's first answer. Only that device can admit the user. */
+  /**
+   * Sends a push notification to each inviting device when the user accepts, and another for the user's first reply. Only the inviting
+   * device can admit the user.
+   */
   notifyInviters(finder: ChatFinder): void {
     for (const { invitation, via } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;

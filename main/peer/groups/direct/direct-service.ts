@@ -1,8 +1,8 @@
 /**
- * Direct messages (DMs) across the user's groups: begins chats, answers invitations, and repairs the state after every change.
+ * Direct messages (DMs) across the user's groups: starts chats, answers invitations, and reconciles the state after every change.
  *
- * If two people each begin a chat before they hear of the other's, the one with the lower id wins. The other's founder joins
- * it without a question, sends their messages again there, and leaves their own.
+ * If two people concurrently start a chat with each other, the chat with the lower id wins. The founder of the losing chat joins the
+ * winning one without a prompt, resends their messages there, and leaves the losing chat.
  */
 import { currentDevicesOf, directObstacle, partnerOf } from '../../../../shared/direct.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
@@ -161,7 +161,7 @@ export class DirectService {
     if (id !== undefined && id in this.#store.data.offers) this.repair();
   }
 
-  /** The deliveries or the connections of a group have changed, so a note with first texts may have left. */
+  /** A group's deliveries or connections have changed, so a note with a chat's first messages may have been handed off. */
   onProgress(ref: GroupRef): void {
     const id = this.#deps.settings.group(ref)?.group;
     const offers = Object.values(this.#store.data.offers);

@@ -18,7 +18,7 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
-  /** The last step for which a push to the sender's page was requested; see direct-pushes.ts. */
+  /** The last step for which a push notification to the sender's browser was requested; see direct-pushes.ts. */
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),
@@ -47,7 +47,7 @@ const offer = v.object({
   rivals: v.array(chatId),
   /** The note with the first texts, and the hash of its content and recipients. */
   firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
-  /** The messages that the note stands in for, until it has left this device. */
+  /** The ids of the messages that the note carries a copy of. Kept until the note has left this device. */
   unsent: v.optional(v.array(v.string())),
 });
 

@@ -1,4 +1,4 @@
-/** What the window shows of direct chats beside their logs. Pure. */
+/** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
 import type { ChatFace, DirectChatView, DirectView } from '../../../../shared/ipc/contract.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { ChatFinder, Contact, Received } from './chat-finder.ts';

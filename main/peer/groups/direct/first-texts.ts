@@ -1,6 +1,7 @@
 /**
- * The first texts of a chat that its addressee has not joined. Only the founder can admit the addressee, so a copy travels as a
- * note in the shared group, and can be read while the founder is away. The note is deleted once it is outdated.
+ * Delivers the first messages of a direct chat that its addressee has not joined yet. Only the founder can admit the addressee, so a
+ * copy is sent as an encrypted note in the group that both are in, and can be read while the founder is offline. The note is deleted
+ * once it is outdated.
  */
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { personOf, selfOf } from '../../../../shared/persons.ts';
@@ -38,7 +39,7 @@ export async function sendFirstTexts(
   const written = await writeNote(via.peer, 'direct', note, to);
   if (written === null) return;
   offer.firstTexts = { note: written, digest };
-  // The note has only the caption of a file or a list, so it does not stand in for those.
+  // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
   offer.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
 }
 

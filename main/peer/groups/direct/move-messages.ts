@@ -1,4 +1,4 @@
-/** Sends this device's messages again, from a chat that nobody else has joined into the one that replaces it. */
+/** Resends this device's messages from a direct chat that nobody else has joined in the chat that replaces it. */
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';

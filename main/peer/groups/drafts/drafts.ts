@@ -1,7 +1,7 @@
 /**
- * The draft of one topic: the composer's text, plus submitted texts that the peer has not accepted yet. Both are
- * persisted, so that they reappear in the composer after a crash or quit. An accepted text leaves the draft; a refused
- * one returns to the composer.
+ * The draft of one topic: the composer's text, plus submitted messages that the peer has not accepted (stored durably) yet. Both are
+ * persisted, so that they reappear in the composer after a crash or quit. An accepted message is removed from the draft; a refused one
+ * returns to the composer.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../../shared/model.ts';

@@ -48,7 +48,7 @@ export class GroupMailbox implements MailboxHandlers {
     const permitted = this.#supplyForAdmin();
     if (!permitted.ok) return permitted;
     const supply = permitted.value;
-    // The consent to the app's relays covers its file servers only in the step that switches the mailbox on.
+    // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
     const search =
       own === null && this.#status === undefined ? supply.fileServers.findWorking() : null;
     if (search !== null || own !== null) this.#search = search;
@@ -109,7 +109,7 @@ export class GroupMailbox implements MailboxHandlers {
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
-    // A group whose admin switches the mailbox off gets no offer to switch it on.
+    // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
     this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
@@ -159,7 +159,7 @@ export class GroupMailbox implements MailboxHandlers {
     return (this.#status?.fileServers ?? []).length > 0;
   }
 
-  /** Checks the user's right before the peer does, because probing already contacts servers. */
+  /** Checks the user's permission before the peer does, because probing already contacts servers. */
   #supplyForAdmin(): Result<Supply, PeerError> {
     const { peer, supply } = this.#options;
     const status = peer()?.status();
@@ -204,7 +204,7 @@ function isRelayAtFault(
   return state === 'unreachable' || state === 'dropping';
 }
 
-/** The group's relays, without those that are only still read after their replacement. */
+/** The group's relays, excluding those that have been replaced and are now only read from. */
 function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
   return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
 }

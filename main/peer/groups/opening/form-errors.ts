@@ -1,6 +1,6 @@
 /**
- * Maps a peer's startup error to the form field that can fix it, with a text that says how. Errors that no field can
- * fix end the group locally until the user resolves them outside the app. Pure.
+ * Maps a peer's startup error to the form field that can fix it, with a text that says how. An error that no field can fix puts the
+ * group into the `ended` phase on this device, until the user resolves it outside the app. Pure.
  */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { FormError, FormField, PeerProfile } from '../../../../shared/ipc/contract.ts';

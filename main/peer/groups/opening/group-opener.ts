@@ -309,7 +309,7 @@ export class GroupOpener {
     return ok(null);
   }
 
-  /** A welcome by mail is sealed for the keys in the folder, so the folder must outlive the app's exit. */
+  /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
   #awaitsWelcome(): boolean {
     const joins = this.#options.store.joins();
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
@@ -379,7 +379,7 @@ export class GroupOpener {
   /** Handles a warning that arrives before the group is open. */
   #onObstacle(attempt: OpeningAttempt, error: PeerError): void {
     if (error.code === 'UNREACHABLE') {
-      // The DHT route answers later than a local address that leads to an unrelated host.
+      // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
       if (
         leadsToWrongHost(error.deadEnd) &&
         inviteSeeds(attempt.params.inviteLink).some(hasDhtAddress)
@@ -430,7 +430,7 @@ export class GroupOpener {
     return this.open({ ...params, profile });
   }
 
-  /** Ends an attempt after a fatal error. Of a new group only the error is kept. */
+  /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { params } = attempt;
     const isWanted = this.#attempt === attempt;

@@ -25,7 +25,7 @@ import {
 import { startOf } from '../../view/search-query.ts';
 import type { GroupSession } from '../group-session.ts';
 
-/** How much of a text is sent after its first mark, UTF-16 units. More than a list displays. */
+/** How much of a message's text is sent after its first search highlight, UTF-16 units. More than a list displays. */
 const SHOWN_LENGTH = 400;
 
 type Source = Pick<GroupSession, 'open' | 'ref' | 'snapshot'>;
@@ -105,7 +105,7 @@ function listed(
 ): ListedMessage {
   const { author, file, id, sentAt } = row;
   const [first] = marks;
-  // Marks refer to the searched text, which has the markup and the file's name.
+  // The highlight ranges are offsets into the indexed text, which includes the markup and the file name.
   const text =
     first === undefined
       ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))

@@ -24,8 +24,8 @@ export interface ReadMarkSyncOptions {
   /** Raises the local read marks to `marks`. False if none has changed. */
   readonly raise: (marks: ReadMarks) => boolean;
   /**
-   * Called after each count of unread messages that follows a read or a text on another device, until nothing is unread or the
-   * user reads here.
+   * After the user has read or written a message on another device, this is called with each new unread count, until nothing is unread
+   * or the user reads on this device.
    */
   readonly onReadElsewhere: (unread: number) => void;
 }
@@ -85,8 +85,8 @@ export class ReadMarkSync {
   }
 
   /**
-   * The user's other devices, whose texts imply that earlier messages were read. Empty in a group with topics: a text in
-   * one topic implies nothing about the others.
+   * The user's other devices: a message sent from one of them implies that the earlier messages were read. Empty in a group with
+   * topics, since a message in one topic implies nothing about the others.
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
     const status = this.#options.lastStatus() ?? this.#options.pollStatus();

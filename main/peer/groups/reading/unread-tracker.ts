@@ -115,14 +115,14 @@ export class UnreadTracker {
     this.#alreadySeen.delete(id);
   }
 
-  /** Marks a message as read. For a detached one that holds only until it is final. */
+  /** Marks a message as read. For a detached message, that lasts only until it is final. */
   noteSeen({ id, isDetached }: PendingMessage): void {
     (isDetached === true ? this.#alreadySeen : this.#readPending).add(id);
   }
 
   /**
-   * Whether an earlier visit has shown the message: a browser with its log in memory receives it again. A detached
-   * message has no seq, so its time decides.
+   * Whether the message was shown in an earlier session: a browser that keeps its log only in memory receives it again. A detached
+   * message has no seq, so its timestamp is compared instead.
    */
   wasShownEarlier(message: PendingMessage): boolean {
     const { activeAt = 0, commit, readPending, readTo } = this.#options;
@@ -195,7 +195,7 @@ export class UnreadTracker {
       );
   }
 
-  /** The user's newest pending text from another device. It stands after all final messages. */
+  /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
     const { isSentElsewhere } = this.#options;
     const text = isSentElsewhere && this.#source.folded().messages.findLast(isSentElsewhere);

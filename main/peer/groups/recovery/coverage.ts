@@ -1,4 +1,4 @@
-/** Which of the user's groups a recovery file opens, and which it could. */
+/** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import type { UncoveredGroup } from '../../../../shared/ipc/recovery.ts';
 import {

@@ -1,4 +1,4 @@
-/** Opens a recovery file for the user: says what it opens, or why it does not. */
+/** Decrypts a recovery file for a preview: reports which groups it restores, or why it can't be decrypted. */
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { RecoveryPreview } from '../../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../../shared/model.ts';

@@ -1,8 +1,9 @@
 /**
- * The recovery file: a device link for each group, and an X25519 key that opens the notes about newer groups. It has no
- * device's key, so nothing in it ever votes. Six words, 66 bits, lock it through scrypt.
+ * The recovery file: a device link for each group, and an X25519 key that decrypts the notes about groups joined later. It contains no
+ * device's private key, so it can never be used to vote. It is encrypted with a key that scrypt derives from a six-word passphrase (66
+ * bits).
  *
- * It is a text with one block of base64, which survives mail programs and editors:
+ * It is a text file with one block of base64, which survives mail programs and editors. The block's layout, with sizes in bytes:
  *
  *     version 1 · salt 16 · nonce 24 · secretbox of JSON · first 4 bytes of the SHA-256 of all that
  */
@@ -97,7 +98,7 @@ export async function sealRecoveryFile(
   );
 }
 
-/** The sealed part of a file. It needs no words, so a wrong or damaged file is reported as such. */
+/** Extracts the encrypted part of a file. This needs no passphrase, so a wrong or damaged file is reported as such. */
 export function readRecoveryFile(file: Uint8Array): Result<Uint8Array, RecoveryProblem> {
   // The block is ASCII, so dropping the zeros decodes UTF-16 as well.
   const text = latin1Of(file.filter((byte) => byte !== 0));

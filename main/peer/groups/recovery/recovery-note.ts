@@ -1,6 +1,6 @@
 /**
- * The note that tells a recovery file of a group that is newer than it. A note's author can open it again, and so can the
- * thief of that device. So the content is sealed once more, with a key that is used only once.
+ * The note that extends a recovery file to a group that the user joined after making the file. The author of a note can decrypt it
+ * again, and so could the thief of that device. So the content is encrypted a second time, with an ephemeral key.
  */
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';

@@ -39,7 +39,7 @@ export class RecoveryService {
   readonly #maker: () => Promise<FileMaker>;
   readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
-  /** A new file is not saved yet. A restore would take its invites for a thief's. */
+  /** A new recovery file has been made but not saved yet. A restore would mistake its invites for a thief's. */
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {

@@ -17,7 +17,7 @@ const file = v.object({
   box: v.string(),
   /** By group id. */
   groups: v.record(v.string(), covered),
-  /** The refs of the groups that were here before a restore. The file may be a stranger's, so it is never told of them. */
+  /** The refs of the groups that were here before a restore. The file may be a stranger's, so these groups are never added to it. */
   withheld: v.optional(v.array(v.string())),
 });
 

@@ -1,6 +1,6 @@
 /**
- * Restores from a recovery file. This device joins each group as a newcomer with fresh keys, learns of newer groups from their notes, and
- * retires the user's earlier devices, whose votes end with them.
+ * Restores from a recovery file. This device joins each group as a new device with fresh keys, discovers groups that are newer than the
+ * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
  */
 import { DAY_MS } from '../../../../shared/durations.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
@@ -20,7 +20,7 @@ import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
 import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
-/** A group that never answers keeps the file's secret on this device for this long at most, milliseconds. */
+/** How long the file's private key stays on this device at most, in case a group never answers; milliseconds. */
 const RESTORING_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
@@ -49,7 +49,7 @@ export class Restorer {
     return this.#join(groups, []);
   }
 
-  /** Whether a group proves that the file is the user's: it has the private half of one of their recovery invites there. */
+  /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
   isOwn({ groups }: RecoveryContent, all: readonly RunningGroup[]): boolean {
     const held = new Set(groups.map(({ link }) => inviteIn(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));

@@ -9,7 +9,7 @@ interface ClosingQuestion {
   readonly buttons: [keep: string, close: string];
 }
 
-/** For files that the user has sent, and that are no records yet. */
+/** The warning for files that the user has sent, but whose log records have not been written yet. */
 export function unfinishedFilesWarning(): ClosingQuestion {
   const { files, keepRunning, unfinished } = t.closing;
   return { ...unfinished, buttons: [keepRunning, files.close] };

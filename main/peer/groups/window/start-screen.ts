@@ -229,7 +229,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return joined;
   }
 
-  /** Selects the join whose request with this invite may be in the mailbox: a second one would admit the user twice. */
+  /** Selects the pending join whose request with this invite may already be in the mailbox: a second request would admit the user twice. */
   #showMailJoin(invite: string | null): boolean {
     const join = this.#options.store.joins().find((each) => isSameInvite(each.invite, invite));
     if (join === undefined || !inviteHasRelays(join.invite)) return false;

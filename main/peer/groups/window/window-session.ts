@@ -145,7 +145,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** The renderer's initial state; later events apply on top of it. */
   async getApp(): Promise<AppView> {
     await this.#decided;
-    // The renderer applies the events that it got meanwhile on top of the answer, so the last one must not be older.
+    // The renderer applies the events that it has received meanwhile on top of this answer, so the last `AppView` event must not be
+    // older than the answer.
     if (this.#lastSent !== '') this.#emitAppView();
     const view = this.view();
     this.#lastSent = JSON.stringify(view);
@@ -167,7 +168,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     return snapshot === null ? null : { ...snapshot, notice };
   }
 
-  /** A snapshot without side effects, and without the warning that waits for the user. */
+  /** A snapshot without side effects, and without the stored error that the user has not seen yet. */
   peekSnapshot(ref: GroupRef): GroupSnapshot | null {
     const { store, manager } = this.#options;
     const view = manager.get(ref)?.snapshot();
@@ -283,7 +284,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.#leaveEndedInvitation();
   }
 
-  /** An invitation that is ignored or withdrawn gives way to the group that has carried it. */
+  /** If the invitation on screen has been ignored or withdrawn, selects the group through which it arrived. */
   #leaveEndedInvitation(): void {
     const shown = this.#invitation;
     if (shown === null) return;

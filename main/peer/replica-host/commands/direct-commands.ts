@@ -1,6 +1,6 @@
 /**
- * The commands for direct chats: turns this peer's group into a direct chat, and signs the aliases that tie this device to its
- * user in a direct chat that is another group.
+ * The commands for direct chats. They turn this peer's group into a direct chat, and sign aliases: statements that this device belongs
+ * to a given person in a direct chat, which is a separate group.
  */
 import { must } from '../../../../shared/assert.ts';
 import type { PeerError, PersonKey } from '../../../../shared/model.ts';
@@ -47,7 +47,7 @@ export class DirectCommands {
     return this.#deps.members.aliases.all;
   }
 
-  /** Makes a group that this peer has just founded a direct chat. */
+  /** Turns a group that this peer has just founded into a direct chat. */
   async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
     const { group, membership, outbox } = this.#deps;
     if (group.roster?.mayBecomeDirect !== true) {

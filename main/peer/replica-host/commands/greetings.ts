@@ -1,7 +1,7 @@
 /**
- * A joining peer's greetings: early messages that the admitting member takes from the join request, so that they arrive
- * while their author is away. The peer also submits them itself once it knows its group. Both copies have the same ids,
- * because the time and the salt are stored, and so the leader orders each once.
+ * Greetings: messages that the user writes before being admitted. They are sent with the join request, from which the admitting member
+ * extracts them, so they arrive even while their author is offline. The joining peer also submits them itself once it knows its group.
+ * Both copies have the same ids, because the timestamp and the salt are stored, so the leader orders each only once.
  */
 import {
   type EarlyMessage,

@@ -92,7 +92,7 @@ export class ListCommands implements ListHandlers {
     this.#deps = deps;
   }
 
-  /** Takes every new message, and the control records of the replay. `entry` is null unless the message is final. */
+  /** Call with every new message, and with the control records replayed at startup. `entry` is null unless the message is final. */
   apply(message: Message, entry: Entry | null): void {
     const target = targetOf(message);
     if (target === null) return;

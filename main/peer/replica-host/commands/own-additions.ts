@@ -150,7 +150,7 @@ export class OwnAdditions {
     }
   }
 
-  /** Takes one of the user's records. Returns the message that it deletes or adds to; null for other records. */
+  /** Tracks one of the user's records. Returns the message that it deletes or adds to; null for other records. */
   track({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
     const deleted = deletionTargetOf(body);
     if (deleted !== null) this.#deleted.add(deleted);

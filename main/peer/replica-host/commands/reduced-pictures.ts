@@ -1,8 +1,8 @@
 /**
- * Writes the reduced pictures of the user's messages. They stay in every member's log, so they are written only if some reader
- * may depend on the mailbox alone. They are also rate-limited, because an author's records travel in order and Nostr relays limit
- * their rate: the texts that the user writes meanwhile overtake the delayed pictures. Delayed pictures are dropped when the peer
- * closes.
+ * Writes the reduced (screen-sized) copies of the pictures in the user's messages. They stay in every member's log, so they are written
+ * only if some reader may depend on the mailbox alone. They are also throttled, because an author's records are delivered in order and
+ * Nostr relays are rate-limited: this lets the messages that the user writes meanwhile overtake the delayed pictures. Delayed pictures
+ * are dropped when the peer closes.
  */
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isCurrentMember, type MessageId, type PeerStatus } from '../../../../shared/model.ts';
@@ -87,7 +87,7 @@ function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatu
     key,
     ...peers.filter((peer) => peer.connected).map((peer) => peer.key),
   ]);
-  // Alone in the group, the user writes for those who will join by mail.
+  // If the user is the only member, the picture is written for those who will later join through the mailbox.
   return (
     current.length === 1 ||
     current.filter(hasMail).some((member) => member.learner === true || !connected.has(member.key))

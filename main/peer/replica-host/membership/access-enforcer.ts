@@ -72,7 +72,7 @@ export class AccessEnforcer {
     if (isChanged) this.enforce();
   }
 
-  /** Takes a committed membership record. If it is an admission that the log has voided, the admitted peer is refused. */
+  /** Checks a committed membership record. If it is an admission that the log has voided, the admitted peer is refused. */
   checkAdmission(entry: Entry): void {
     const { group, lifecycle, members } = this.#deps;
     if (
@@ -91,7 +91,7 @@ export class AccessEnforcer {
     for (const [id, key] of members.connected) if (key === who) this.#disconnect(id, refusal);
   }
 
-  /** Takes the evidence of a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
+  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
   acceptRemoval(bytes: Uint8Array): boolean {
     const { mutableRoster: roster, self } = this.#deps.group;
     const decoded = decodeRemovalEvidence(bytes);

@@ -302,9 +302,9 @@ export class AdmissionControl {
   }
 
   /**
-   * Judges a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to
-   * fabricate one. With a quorum the log decides. Without one the invite's known state does, and {@link impostors}
-   * later names the false claims.
+   * Judges a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
+   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link impostors} later
+   * reports the false claims.
    */
   #judgeUnconfirmed(
     remote: AuthenticatedPeer,

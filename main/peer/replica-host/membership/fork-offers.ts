@@ -35,7 +35,7 @@ export class ForkOffers {
     else this.#withoutQuorumSince ??= monotonicNow();
   }
 
-  /** Takes the evidence of a GONE_ON refusal. */
+  /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
   receive(evidence: Uint8Array): void {
     const { admission, current } = this.#deps.group;
     if (current === null) return;

@@ -149,7 +149,10 @@ export class GroupState {
     this.#deps.core.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
     true;
 
-  /** The refusal for a peer whose id or promise contradicts the voter sets, whose id is a learner's, or whose app is too old. */
+  /**
+   * The refusal for a peer whose id or promised epoch contradicts the voter sets, whose id belongs to a learner, or whose app is too
+   * old.
+   */
   readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
     this.#outdated.has(peer.key)
       ? LACKS_DEVICES

@@ -1,4 +1,4 @@
-/** Refuses an authenticated peer whose id or promise contradicts what this peer has recorded. */
+/** Refuses an authenticated peer whose peer id or promised epoch contradicts what this peer has recorded. */
 import { assertNever } from '../../../../shared/assert.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../../shared/protocol/membership/connections.ts';

@@ -1,6 +1,6 @@
 /**
- * The peer ids that the app picks by default. The highest id online leads, and that should be the founder, not a laptop
- * that drew a high number.
+ * The peer ids that the app picks by default. The online peer with the highest id becomes the leader, and that should be the founder,
+ * not a laptop that happened to get a high random id.
  */
 import { crypto } from '#platform/crypto';
 import type { PeerId } from '../../../../shared/model.ts';

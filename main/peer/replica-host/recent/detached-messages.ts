@@ -122,7 +122,7 @@ export class DetachedMessages {
     this.add(messages.filter(({ id }) => missing.has(id)));
   }
 
-  /** Takes the id of every message that becomes pending or final. */
+  /** Call with the id of every message that becomes pending or final. */
   noteArrival(id: MessageId): void {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;

@@ -70,7 +70,7 @@ export class RecentExchange {
     this.#partners.delete(id);
   }
 
-  /** Takes the commit index in a peer's frame, before the replica sees that frame. */
+  /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   noteCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
     const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];

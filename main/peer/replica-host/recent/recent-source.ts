@@ -33,7 +33,7 @@ export class RecentSource {
     this.#deps = deps;
   }
 
-  /** Takes every newly committed message, and the control records of the replay. */
+  /** Call with every newly committed message, and with the control records replayed at startup. */
   applyCommitted(entry: Entry): void {
     const { body, seq } = entry;
     const key = contextSlotOf(entry, 'catch-up');

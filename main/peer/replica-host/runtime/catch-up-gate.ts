@@ -1,6 +1,6 @@
 /**
- * Holds a catch-up back until the host allows it, for example until the user has agreed to a very long history. Everything else
- * flows meanwhile, so the newest messages arrive. To the replica a withheld FETCH is a slow one, which it repeats with back-off.
+ * Delays catch-up until the host allows it, for example until the user has agreed to download a very long history. All other traffic
+ * continues, so the newest messages still arrive. To the replica a withheld FETCH looks like a slow one, which it retries with backoff.
  */
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { PeerOptions } from '../peer-options.ts';

@@ -115,7 +115,7 @@ export function clockSkewError(behindMs: number): PeerError {
   return { code: 'CLOCK', message, fatal: false };
 }
 
-/** One member is enough for this warning, which does not say whose clock is wrong. */
+/** A single member's clock is enough to trigger this warning, so it does not say whose clock is wrong. */
 export function inviteExpiredBySkew(name: string, aheadMs: number): PeerError {
   const message =
     `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +
