@@ -31,7 +31,7 @@ export interface BacklogItem {
   readonly payload: Payload;
 }
 
-/** A vertex of the dependency graph: one message, or a filing with its message. */
+/** A vertex of the dependency graph: one message, or a filing record (which assigns a topic) together with the message that it files. */
 interface Vertex<Item> {
   readonly items: Item[];
   isUrgent: boolean;

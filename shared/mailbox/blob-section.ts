@@ -33,7 +33,7 @@ export interface HistoryOffer {
   readonly checkpoint: StoredCheckpoint;
 }
 
-/** Files are named by the `shortIdOf` their messages. */
+/** Each file is identified by the `shortIdOf` of its message's id. */
 export interface BlobSection {
   /** The recent files that the sender has whole. */
   readonly has: readonly number[];

@@ -10,13 +10,13 @@ import { CLOCK_ERROR_MS, type Cursor, type MailState } from './state.ts';
  * come from many clocks.
  */
 const OVERLAP_MS = 2 * HOUR_MS;
-/** A join request may carry any time, so the open invites' tags are read from their beginning this often. */
+/** A join request may carry any timestamp, so at this interval all events under the open invites' tags are fetched again. */
 const SWEEP_MS = HOUR_MS;
 /** The times of events are whole seconds. */
 export const TICK_MS = 1_000;
 const KEY_DIGITS = 8;
 
-/** The keys that the relays are asked for. */
+/** What to subscribe to: the relays, and the Nostr authors and tags to request from them. */
 export interface WatchedKeys {
   readonly relays: readonly string[];
   readonly authors: readonly string[];

@@ -1,6 +1,7 @@
 /**
- * The public Blossom servers that the app probes along with the default relays, best first. A build may replace this file.
- * Each must take a stranger's ciphertext. Only the importers of the default relays import it, so that no test can reach them.
+ * The public Blossom servers that the app probes along with the default relays, best first. A build may replace this file. Each must accept
+ * encrypted uploads from unknown users. Only the modules that import the default relays import this list, so that no test can reach these
+ * servers.
  */
 export const DEFAULT_FILE_SERVERS: readonly string[] = [
   'https://nostr.download',

@@ -112,7 +112,7 @@ export class Deposits {
     alike.runs = unionOf([...alike.runs, ...added.runs]);
   }
 
-  /** Forgets the records that nobody can lack any more, and merges what has expired. */
+  /** Forgets the records that no device can still be missing, and merges the expired deposits. */
   prune(isKept: (id: MessageId) => boolean, firstSeq: Seq, wall: number): void {
     const all = this.#state.deposits;
     for (const one of all) {
@@ -127,8 +127,8 @@ export class Deposits {
   }
 
   /**
-   * The id of an event whose presence on the relay should be checked now, or null. No clock tells what a relay still has, so two
-   * deposits are sampled. The oldest one shows that none has expired, and the one that was noted first shows that the relay has not been
+   * The id of an event whose presence on the relay should be checked now, or null. Timestamps don't tell what a relay still stores, so two
+   * deposits are sampled. The oldest one shows that none has expired, and the one that was recorded first shows that the relay has not been
    * wiped since.
    */
   toCheck(relay: string, now: Now): string | null {

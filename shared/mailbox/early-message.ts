@@ -1,4 +1,4 @@
-/** Texts that a user writes before being admitted. */
+/** Messages that a user writes before being admitted to the group. */
 
 /** Stays on this device until the group opens, and can be withdrawn. */
 export interface QueuedText {
@@ -13,7 +13,7 @@ export interface Greeting {
   readonly sentAt: number;
   /** Hex. */
   readonly salt: string;
-  /** Two relays have stored a request with it, or the group's only one. */
+  /** A join request with this greeting is stored on two relays, or on the group's only relay. */
   readonly isPosted: boolean;
 }
 

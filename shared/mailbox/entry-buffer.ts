@@ -43,7 +43,7 @@ export class EntryBuffer {
     this.#chainHash = chainHash;
   }
 
-  /** The claims above the last {@link prune}, the highest first. */
+  /** The verified checkpoints above the commit index of the last {@link prune}, the highest seq first. */
   get claims(): readonly VerifiedCheckpoint[] {
     return [...this.#claims.values()].sort((a, b) => b.seq - a.seq);
   }

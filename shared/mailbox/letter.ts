@@ -51,7 +51,7 @@ const CHECKPOINTS_MAX = 16;
 const RECIPIENTS_MAX = 255;
 const HEADS_MAX = 1_024;
 
-/** A voter's signed claim. Any member may forward it. */
+/** A checkpoint signed by a voter. Any member may forward it. */
 export interface SignedCheckpoint extends CheckpointRecord {
   readonly by: PeerKey;
   /** Over {@link checkpointSignedBytes}. */

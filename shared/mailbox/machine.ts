@@ -280,7 +280,7 @@ export class MailMachine {
     return new Planner({ state, group, needs, pacing, subscriptions }, situation).decide();
   }
 
-  /** Only letters carry subscriptions, so for them a connected device counts as absent too. */
+  /** Push subscriptions travel only in letters, so here every other device counts as absent, even a connected one. */
   #dueSubscriptions(wall: number): DueSubscriptions {
     const { group } = this;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
@@ -357,7 +357,7 @@ export class MailMachine {
     this.#state.stamp = Math.max(this.#state.stamp, createdAt);
   }
 
-  /** The post of a job has ended. Returns whether each of its events is on a relay. */
+  /** Records the result of posting a job's letter. Returns whether each of its events is stored on a relay. */
   finish(job: Job, letter: LetterFacts, events: readonly PostedEvent[], now: Now): boolean {
     const state = this.#state;
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
@@ -381,7 +381,7 @@ export class MailMachine {
     return true;
   }
 
-  /** What the user may be told about their own records. */
+  /** The delivery state of the user's own records, for display. */
   claims(wall: number): DeliveryReport {
     const { devices, self } = this.group;
     const needs = new Needs(this.#state, this.group, wall);

@@ -291,8 +291,8 @@ export class Needs {
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
-    // A copy as a pending record delivers the text as well as a copy as an entry. But only the entry is ever reposted, so it also suffices
-    // that the entry needs no further post.
+    // A copy posted as a pending record delivers the message just as well as one posted as a log entry. But only the entry is ever
+    // reposted, so it also suffices that the entry needs no further post.
     const either = [...(this.#byId.get(id) ?? []), ...asEntry];
     return [either, asEntry].every((some) => {
       const need = this.#needOf(lacking, some, true);

@@ -5,7 +5,7 @@ import { HOUR_MS } from '../durations.ts';
 const BATCH_MS = 1_500;
 /** The least time between two letters with records, unless the first letter was full. */
 const PAUSE_MS = 3_000;
-/** For this long after a text arrives by mail, its author probably awaits an answer: letters skip the pause and use a short batch. */
+/** For this long after a message arrives by mail, its author probably awaits an answer: letters skip the pause and use a short batch. */
 const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
@@ -28,7 +28,7 @@ export type MailTask =
   | 'receipt';
 
 export class Pacing {
-  /** The page is hidden, and may be stopped at any moment. */
+  /** This peer runs in a hidden browser tab, which may be stopped at any moment. */
   isPageHidden = false;
   readonly #dueSince = new Map<MailTask, number>();
   readonly #retries = new Map<MailTask, { at: number; readonly failures: number }>();

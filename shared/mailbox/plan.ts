@@ -5,7 +5,7 @@ import type { Entry, Message } from '../protocol/types.ts';
 import { REDUCED_PICTURE } from '../record/record.ts';
 import type { Head } from './letter.ts';
 
-/** What a record or an entry adds to its body in a letter, at most. */
+/** The maximum encoding overhead of one record or entry in a letter, on top of its body. */
 const FRAMING_BYTES = 128;
 
 /**
@@ -35,7 +35,7 @@ export interface Selection {
   readonly entries: readonly Entry[];
   readonly messages: readonly Message[];
   readonly dueBytes: number;
-  /** More was due than had room. */
+  /** Some due items did not fit into the letter. */
   readonly isFull: boolean;
 }
 
@@ -65,7 +65,7 @@ export function selectMail(
   const isFull = !takeAll(messages.filter(isDue), space.bytes) || to <= last;
   const dueBytes = used;
   if (dueBytes === 0) return null;
-  // A reduced picture never fits, and would keep the texts before it from being repeated.
+  // A reduced picture never fits into the space for repeats, and would keep the messages before it from being repeated.
   const repeats = messages.filter(
     ({ item, urgency }) => urgency === 'repeat' && item.body[0] !== REDUCED_PICTURE,
   );

@@ -23,9 +23,9 @@ const UNREAD_MS = 20_000;
 const ADMITTER_MS = 600_000;
 /** Repairs take at most this many bytes a day. */
 const REPAIR_BYTES_A_DAY = 256 * 1024;
-/** Repairs and receipts leave this many of the rate limit's tokens to texts. */
+/** Repairs and receipts leave this many rate-limit tokens unused, as a reserve for chat messages. */
 const RESERVE = 2;
-/** How often a plan that waits for tokens is made again. */
+/** How often to plan again while waiting for rate-limit tokens. */
 const TOKEN_MS = 10_000;
 /** Entries before the first due one that are read as candidates for repeats. */
 const REPEATS_MAX = 64;
@@ -37,7 +37,7 @@ export interface RelayView {
   readonly tokens: number;
 }
 
-/** This peer at the moment of a plan. */
+/** The planner's input: this peer's state at the time of planning. */
 export interface Situation {
   readonly now: Now;
   /** The records that are not final, in author order. */
@@ -166,7 +166,7 @@ export class Planner {
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
   }
 
-  /** A letter without records, for its push section. */
+  /** Plans a letter without records, posted only to carry its Web Push section. */
   #push(): Job | null {
     const { group, subscriptions } = this.#parts;
     const { relays } = group;
@@ -200,7 +200,7 @@ export class Planner {
     return { kind: 'records', task: 'repair', selection, relays: group.relays };
   }
 
-  /** Plans a missing copy, but only on a relay that can take it now: a waiting post would hold up the texts. */
+  /** Plans a missing copy, but only on a relay that has a rate-limit token now: a waiting post would hold up new messages. */
   *#copy(): Planning<Job | null> {
     const { now, relays } = this.#situation;
     const underReplicated = [...this.#messages, ...this.#entries].filter(

@@ -1,4 +1,4 @@
-/** What a peer's status says about whom its mail can reach. Pure. */
+/** Pure predicates on a peer's status: whether it can reach other members through the mailbox. */
 import { isAdmittedMember, isCurrentMember, type PeerStatus } from '../model.ts';
 import type { MailboxStatus } from './status.ts';
 

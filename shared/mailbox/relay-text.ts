@@ -2,12 +2,12 @@
 import { t } from '../i18n/texts.ts';
 import type { RelayProbe, RelayRefusal, RelayState } from './status.ts';
 
-/** “relay.example”: `wss://` is implied. */
+/** A relay's display name, such as “relay.example”: its URL without `wss://`. */
 export function relayName(url: string): string {
   return url.replace(/^wss:\/\//, '');
 }
 
-/** A predicate such as “does not answer”. */
+/** The phrase that follows the relay's name, such as “does not answer”. */
 export function describeRelay(
   state: RelayState | RelayProbe['result'],
   detail: RelayRefusal = 'other',

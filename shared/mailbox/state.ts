@@ -38,7 +38,7 @@ export interface GroupView {
   readonly invitedAt: (member: PeerKey) => number;
   /** The time of the oldest open invite; Infinity if there is none. */
   readonly oldestInviteAt: number;
-  /** Relays with one address fail together, so they hold one copy. */
+  /** A relay's network address. Relays that share an address fail together, so they count as only one copy. */
   readonly addressOf: (relay: string) => string;
 }
 
@@ -96,7 +96,7 @@ export interface Deposit {
   runs: readonly (readonly [Seq, Seq])[];
 }
 
-/** How far one relay has been read. Authors and tags are named by their first digits. */
+/** How far one relay has been read. Author keys and tags are abbreviated to their first hex digits. */
 export interface Cursor {
   /** When the relay was last read for `keys`, on this peer's clock. */
   readonly at: number;
@@ -119,9 +119,9 @@ export interface OwnRecord {
 
 /** What the `Ringer` remembers between runs. */
 export interface RingState {
-  /** The newest texts that a peer has rung for, by `shortIdOf`. */
+  /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
   claimed: readonly number[];
-  /** When that list began, on this peer's clock. Older texts never ring. */
+  /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
   since: number;
 }
 

@@ -38,30 +38,30 @@ export interface RelayProbe {
 }
 
 /**
- * - `opted-out`: the group uses it, but this peer stays out; nothing is contacted.
- * - `joining`: this peer's join request waits for a member.
+ * - `opted-out`: the group uses the mailbox, but this peer has opted out and contacts no relay.
+ * - `joining`: this peer's join request is waiting for a member to admit it.
  */
 export type MailboxState = 'opted-out' | 'joining' | 'on';
 
 export interface MailboxStatus {
   readonly state: MailboxState;
   readonly relays: readonly RelayStatus[];
-  /** Members that mail can't reach: their app is older, stays out, or has not connected since the mailbox was switched on. */
+  /** Members that mail can't reach: their app is too old, has opted out, or has not connected since the mailbox was switched on. */
   readonly unreachable: readonly string[];
   /**
-   * How many of the user's messages and other acts, such as a removal, an absent member lacks and are not on two relays yet. Files that
-   * are still being uploaded to the file servers count too.
+   * The number of the user's messages and other actions, such as a removal, that an absent member lacks and that are not on two relays yet.
+   * Files that are still being uploaded to the file servers count too.
    */
   readonly unposted: number;
   /** The group's file servers. Absent until an admin has decided. */
   readonly fileServers?: readonly string[];
   /** This peer is exchanging a file or a history with the servers. */
   readonly isTransferring?: true;
-  /** From the offer of a history until it is loaded from a file server: how much is done, from 0 to 1. */
+  /** The progress of loading the group's history from a file server, from 0 to 1. Present from the history offer until it is loaded. */
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
-  /** A member's phone has no push forwarder, so only a computer rings for its messages. */
+  /** A member's phone has no push forwarder, so only a computer can send the push notifications for that phone's messages. */
   readonly phonesNeedComputer?: true;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
@@ -73,7 +73,7 @@ export interface MailboxStatus {
   readonly teaser?: Teaser;
 }
 
-/** Where one of the user's recent messages has got to by mail. */
+/** The mailbox delivery state of one of the user's recent messages. */
 export interface MailDelivery {
   readonly message: string;
   /** Two relays serve an envelope with the message that these absent members can open. Excludes `deliveredTo`. */
@@ -83,7 +83,7 @@ export interface MailDelivery {
 }
 
 interface FileReach {
-  /** How many servers have served all of the file back. */
+  /** The number of file servers from which the whole file has been read back. */
   readonly copies: number;
   /** The devices that have reported a whole copy. */
   readonly receivedBy: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * A teaser: the description and the pinned messages, as an inviter leaves them in the mailbox for the holders of one invite.
- * A joining peer shows it until its welcome arrives, and rings the doorbell that comes with it.
+ * A teaser: the group's description and pinned messages, which an inviter leaves in the mailbox for the holders of one invite. A joining
+ * peer shows it until its welcome arrives, and sends the included doorbell, a prepared push notification for the inviter.
  *
  *     written at 8 · description · doorbell · count 1 · count × (author · text)        a text is length 2 · UTF-8
  *     doorbell: count 1 · count × (expiry 8 · authorization) · unless the count is 0: endpoint · topic · body

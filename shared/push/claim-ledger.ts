@@ -1,14 +1,17 @@
-/** Which recent texts a peer has claimed to ring for. A claim whose pushes have all failed is released to the other peers. */
+/**
+ * Tracks which recent messages are *claimed*: some peer has announced that it will send their push notifications. A claim whose pushes have
+ * all failed is released to the other peers.
+ */
 import { DAY_MS } from '../durations.ts';
 import type { RingState } from '../mailbox/state.ts';
 import type { MessageId } from '../model.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 
-/** Older texts never ring, since their claims may be forgotten. */
+/** Older messages trigger no push notification, since their claims may have been forgotten. */
 const AGE_MS_MAX = 3 * DAY_MS;
 const CLAIMS_MAX = 2_000;
 export const TEXTS_MAX = 500;
-/** After the clock was set back, texts of this age still ring. */
+/** After the clock was set back, messages up to this age still trigger a push notification. */
 const SET_BACK_MS = 30_000;
 
 export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt: number }> {

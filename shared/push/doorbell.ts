@@ -1,14 +1,15 @@
 /**
- * A doorbell: one finished push, with tokens for a limited time. An invite's holder sends it to tell the inviter's phone that
- * somebody is waiting. It has none of the subscription's keys, so its holder can neither change the text nor ring for longer.
+ * A doorbell: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell the inviter's
+ * phone that somebody is waiting to join. It contains none of the subscription's keys, so its holder can neither change the text nor send
+ * it after the tokens have expired.
  */
 import { DAY_MS, HOUR_MS } from '../durations.ts';
 import type { SealedPush } from './transport.ts';
 
-/** A push service takes a token only in the 24 hours before its expiry. This step leaves three hours for a wrong clock. */
+/** A push service accepts a VAPID token only in the 24 hours before its expiry. This step leaves three hours for a wrong clock. */
 const TOKEN_STEP_MS = 18 * HOUR_MS;
 const CLOCK_ERROR_MS = 3 * HOUR_MS;
-/** A doorbell of an invite without an end works this long. The inviter's app renews it. */
+/** The doorbell of an invite that never expires works for this long. The inviter's app renews it. */
 const LIFETIME_MS = 7 * DAY_MS;
 
 export interface DoorbellToken {

@@ -1,4 +1,4 @@
-/** The payload of a push, in the declarative format: Safari shows it by itself, other browsers' service workers do. */
+/** Builds push payloads in the Declarative Web Push format. Safari displays them natively; in other browsers the service worker does. */
 import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -18,7 +18,7 @@ export interface PushedMessage {
   readonly text: string;
   /** A line above the preview, such as “12 new messages”. */
   readonly summary?: string | undefined;
-  /** A direct chat has no name, and goes by the author's. */
+  /** A direct chat has no group name, so the author's name is the title. */
   readonly isDirect?: boolean;
 }
 

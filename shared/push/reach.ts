@@ -1,9 +1,9 @@
-/** When a group's messages can ring a closed page. Pure. */
+/** Computes when a group's messages can trigger a push notification on a browser peer whose tab is closed. Pure. */
 import { isAdmittedMember, isCurrentMember, type PeerStatus } from '../model.ts';
 
 export type RingReach = 'always' | 'while-computer-on' | 'never';
 
-/** `status` is the page's own. It is null while the page joins by mail: the members are unknown then, and may include a computer. */
+/** `status` is the browser peer's own. It is null during a join by mail: the members are unknown then, and may include a computer. */
 export function ringReachOf(
   status: Pick<PeerStatus, 'mailbox' | 'members' | 'key'> | null,
   hasForwarder: boolean,

@@ -1,7 +1,7 @@
 /**
- * Who rings which phone, and when, as a state machine without I/O. **A peer rings for the texts that its letter is the first
- * to claim,** once that letter is stored. The letter that first posts a text claims it. If its sender can't ring, the next peer
- * that can claims the text in a letter of its own.
+ * Decides which peer sends a push notification (a *ring*) to which phone, and when, as a state machine without I/O. **A peer sends the
+ * pushes for the messages that its letter is the first to claim,** once a relay has stored that letter. The letter that first posts a
+ * message claims it. If its sender can't send pushes, the next peer that can claims the message in a letter of its own.
  */
 import { recipientOf } from '../mailbox/letter.ts';
 import type { Now, RingState } from '../mailbox/state.ts';
@@ -12,8 +12,8 @@ import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
 
 /**
- * The throttle: for this long after a ring, only mentions ring that device again. Other texts wait for the next ring, or for a trailing
- * ring once no text has come for this long.
+ * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next
+ * push, or for a trailing push once no message has arrived for this long.
  */
 const QUIET_MS = 30_000;
 /**
@@ -21,14 +21,15 @@ const QUIET_MS = 30_000;
  * looks connected for a while.
  */
 const CONNECTED_MS = 15_000;
-/** Time for a person to read a text on another device that is online. */
+/** How long a push is delayed so that the person can read the message on another of their devices that is online. */
 const OTHER_DEVICE_GRACE_MS = 9_000;
-/** The waits before the further tries of a push that has failed. */
+/** The delays before each retry of a failed push. */
 const RETRIES_MS = [3_000, 30_000, 120_000];
-/** Time for an open page's receipt to reach an elected computer. */
+/** Time for an open browser peer's receipt to reach the computer that was elected to send its push notifications. */
 const RECEIPT_MS = 3_000;
 /**
- * A claimant also rings the devices whose subscriptions reach it within this time after its claim, because it may be behind on its mail.
+ * A peer that has claimed messages also notifies the devices whose push subscriptions it receives within this time after the claim, because
+ * it may be behind on its mail.
  */
 const LATE_SUBSCRIPTION_MS = 60_000;
 /** A claim from further in the future comes from a wrong clock, and throttles nothing. */
@@ -43,7 +44,7 @@ export type DirectNews = { readonly chat: string } & (
   | { readonly kind: 'answered'; readonly text: string }
 );
 
-/** A reason to ring. All but texts are for one device, and count as mentions. */
+/** A reason for a push notification. All kinds except `text` are addressed to one device, and count as mentions. */
 export type Alert = {
   /** The id of the record that caused the alert; null if there is no record that the device could have. */
   readonly id: MessageId | null;
@@ -72,8 +73,8 @@ export interface PushSubscriber {
   readonly person: PersonKey;
   readonly subscription: Subscription;
   /**
-   * Which peer rings the device. If its page is an older version or is served by a member, only computers have the
-   * subscription. They elect one computer, which rings regardless of claims.
+   * Which peer sends the device's push notifications. If the device runs an older version of the web app, or one served by a member, only
+   * computers have its subscription. They elect one computer, which sends the pushes regardless of claims.
    */
   readonly rungBy: 'claimant' | 'this-computer' | 'another-computer';
   readonly isConnected: boolean;
@@ -97,7 +98,7 @@ export interface Ring {
   readonly failures: number;
 }
 
-/** The alerts of one kind that wait to ring one device. Times are monotonic. */
+/** The alerts of one kind that are waiting to be pushed to one device. Times are monotonic. */
 interface Batch {
   readonly device: PeerKey;
   readonly alerts: readonly Alert[];
@@ -121,7 +122,7 @@ function isMention(alert: Alert, { person }: PushSubscriber): boolean {
   return alert.kind !== 'text' || alert.mentioned.some((who) => who === null || who === person);
 }
 
-/** The alerts that the reader's choices let through, and that are news to the reader. */
+/** The alerts that pass the subscriber's notification settings, and that the subscriber doesn't know of yet. */
 function wantedBy(subscriber: PushSubscriber, alerts: readonly Alert[], wall: number): Alert[] {
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
@@ -138,7 +139,7 @@ export class Ringer {
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
   readonly #sent = new WeakSet<Alert>();
-  /** When any peer last rang each device, keyed by `recipientOf`. */
+  /** When any peer last sent a push notification to each device, keyed by `recipientOf`. */
   readonly #rungAt = new Map<number, number>();
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
@@ -160,8 +161,8 @@ export class Ringer {
   }
 
   /**
-   * Queues texts for the devices that this computer was elected to ring. Pass each text once, as it reaches the replica, because the
-   * pages of those devices may get no letters.
+   * Queues messages for the devices whose push notifications this computer was elected to send. Pass each message once, as it reaches the
+   * replica, because those devices may get no letters.
    */
   addTextsForElected(texts: readonly TextAlert[], now: Now): void {
     const notBefore = now.monotonic + RECEIPT_MS;
@@ -169,7 +170,7 @@ export class Ringer {
       this.#enqueue(key, texts, now, { isThrottled: this.#isThrottled(key, now), notBefore });
   }
 
-  /** Takes the claim of a letter that was read. */
+  /** Applies the push claim in a letter that this peer has read. */
   read(claim: RingClaim, now: Now): void {
     this.#enqueueForLateSubscribers(now);
     if (claim.released.length > 0) this.#rungAt.clear();
@@ -177,7 +178,8 @@ export class Ringer {
     for (const device of age > -SKEW_MS && age < QUIET_MS ? claim.rung : [])
       this.#rungAt.set(device, now.monotonic - Math.max(0, age));
     if (!this.#ledger.apply(claim) || !this.isWaiting) return;
-    // Another peer has claimed a newer text, and will send the trailing ring. So this peer drops its throttled batches without a mention.
+    // Another peer has claimed a newer message, and will send the trailing push. So this peer drops those of its throttled batches that
+    // contain no mention.
     for (const subscriber of this.#rungBy('claimant')) {
       const key = `${subscriber.key} text`;
       const batch = this.#batches.get(key);
@@ -273,7 +275,7 @@ export class Ringer {
       if (isTrailing ? now.monotonic < lastAt + QUIET_MS : now.monotonic < dueAt && !isStopping)
         continue;
       this.#batches.delete(key);
-      // A trailing ring starts no throttle, because the first text after a quiet period must always ring.
+      // A trailing push starts no throttle, because the first message after a quiet period must always trigger a notification.
       if (newest.kind === 'text' && !isTrailing) this.#rungAt.set(recipientOf(device), lastAt);
       rings.push({ subscriber, shown: mention ?? newest, alerts, failures });
     }
@@ -293,8 +295,8 @@ export class Ringer {
   }
 
   /**
-   * Schedules a retry. After the second failure, or if this peer is stopping, claimed texts that have rung no device are released
-   * instead, so that another peer can claim them.
+   * Schedules a retry. After the second failure, or if this peer is stopping, claimed messages that have not been pushed to any device are
+   * released instead, so that another peer can claim them.
    */
   failed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
     this.#rungAt.delete(recipientOf(subscriber.key));

@@ -27,23 +27,26 @@ export interface SignedSubscription {
 export interface RingClaim {
   /** The sender's wall clock. */
   readonly at: number;
-  /** The texts that the sender rings for, and those in the letter that a peer has rung for before; by {@link shortIdOf}. */
+  /**
+   * The messages whose push notifications the sender will send, plus those in the letter that some peer has claimed before. Identified by
+   * {@link shortIdOf}.
+   */
   readonly claimed: readonly number[];
-  /** The texts that the sender has claimed, and has failed to ring for. */
+  /** The messages that the sender had claimed, but whose push notifications it has failed to send. */
   readonly released: readonly number[];
-  /** The devices that the sender rings now, by `recipientOf`. */
+  /** The devices to which the sender is sending a push notification now, by `recipientOf`. */
   readonly rung: readonly number[];
 }
 
 export interface PushSection extends RingClaim {
-  /** False for a page without a forwarder. */
+  /** Whether the sender can send push notifications. False for a browser peer without a push forwarder. */
   readonly canRing: boolean;
   /** The subscriptions that the sender has, by the {@link shortIdOf} their {@link subscriptionIdOf}. */
   readonly held: readonly number[];
   readonly subscriptions: readonly SignedSubscription[];
 }
 
-/** Stands for a subscription where the mailbox tracks records by their ids. */
+/** A subscription's id, which lets the mailbox track it like a record. */
 export function subscriptionIdOf({ signature }: SignedSubscription): string {
   return signature.slice(0, 16);
 }

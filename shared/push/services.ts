@@ -14,8 +14,9 @@ export function originOf(url: string): string | null {
 }
 
 /**
- * Takes the parsed URL that will be requested, in which every `..` is resolved. `setting` is `LOCKSTEP_PUSH`: empty for the
- * known services, or else the only origins to contact, separated by commas. So `off`, like any malformed value, allows none.
+ * Checks an endpoint against the allow-list. Pass the parsed URL that will be requested, in which every `..` is resolved. `setting` is
+ * `LOCKSTEP_PUSH`: empty for the known services, or else the only origins to contact, separated by commas. So `off`, like any malformed
+ * value, allows none.
  */
 export function classifyPushEndpoint(
   { href }: { readonly href: string },

@@ -18,13 +18,13 @@ const target = v.object({
   /** The browser's P-256 key and authentication secret (RFC 8291). */
   p256dh: base64Url(87),
   auth: base64Url(22),
-  /** The private P-256 key that the push service demands a signature of (RFC 8292). The browser has made it. */
+  /** The private P-256 key that signs the VAPID tokens required by the push service (RFC 8292). The browser generates it. */
   vapidKey: base64Url(43),
 });
 
 const subscription = v.object({
   target,
-  /** The page's address for this group, which a tap opens. */
+  /** The web app's URL for this group, which a tap on the notification opens. */
   navigate: url(500),
   /** A notification replaces the one with the same tag. */
   tag: text(64),
@@ -39,7 +39,10 @@ const subscription = v.object({
   /** Localised “# new messages” and “You are in!”; absent from older pages. */
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
-  /** The localised text of the user's doorbell; absent from older pages, which have none. */
+  /**
+   * The localised text of the notification that an invitee is waiting to join (the doorbell). Absent from older web apps, which have no
+   * doorbell.
+   */
   waiting: v.optional(text(64)),
   /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older pages. */
   direct: v.optional(v.object({ invited: text(64), accepted: text(64) })),

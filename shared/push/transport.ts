@@ -1,4 +1,4 @@
-/** How finished pushes reach the push services: directly from a computer, or through a forwarder from a browser. */
+/** How encrypted and signed pushes reach the push services: directly from a computer, or through a forwarder from a browser. */
 
 /** An encrypted and signed request to a push service (RFC 8030). Its other headers are {@link PUSH_HEADERS}. */
 export interface SealedPush {

@@ -29,7 +29,7 @@ export const REQUEST_BYTES_MAX = PUSHES_MAX * 12_000;
 const TIMEOUT_MS = 10_000;
 
 const text = v.string('must be a string');
-/** Nothing that a subscriber chooses can fail it, or one subscriber could silence a whole batch. */
+/** No value that a subscriber controls can fail this schema. Otherwise one subscriber could get a whole batch of pushes rejected. */
 const sealedPush = v.object(
   {
     endpoint: text,

@@ -1,6 +1,7 @@
 /**
- * Tells browsers by mail that an admin has forbidden them, since no letter is sealed for them any more. A notice is a timestamp under a
- * tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported to the user.
+ * Tells browser peers by mail that an admin has banned browsers from the group, since no letter is encrypted for them any more. A notice is
+ * a timestamp under a tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported
+ * to the user.
  */
 import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
@@ -101,7 +102,7 @@ export class BanNotices {
     const id = groupId();
     if (id === undefined || monotonicNow() - this.#postedAt < PAUSE_MS) return;
     this.#postedAt = monotonicNow();
-    // An event's own time runs ahead in a burst of posts, so it can't be compared with a letter's.
+    // In a burst of posts the Nostr event's timestamp runs ahead of the clock, so it can't be compared with a letter's `sentAt`.
     const w = new ByteWriter();
     w.u53(Math.max(wallNow(), state.data.clock));
     w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));

@@ -28,7 +28,7 @@ const upload = v.object({
   servedWant: count,
 });
 
-/** Another device, by its newest letter. */
+/** What is known about another device from its newest letter. */
 const device = v.object({
   /** Whether the device's app supports sealed blobs; null until one of its letters shows that. */
   isAble: v.nullable(v.boolean()),
@@ -73,7 +73,7 @@ export const BLOB_STATE = v.object({
     v.array(v.object({ server: v.string(), parts: v.array(hash), at: count })),
     () => [],
   ),
-  /** The newest checkpoint of another voter that this log reaches. */
+  /** The newest checkpoint signed by another voter whose seq is within this peer's committed log. */
   checkpoint: v.nullish(checkpoint, null),
   /** Each member's newest history offer for this device. */
   offers: v.optional(v.array(receivedOffer), () => []),

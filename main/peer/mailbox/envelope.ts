@@ -1,11 +1,11 @@
 /**
- * Seals and opens envelopes. The content is encrypted with a random key (NaCl `crypto_secretbox`), and that key is boxed for
- * each recipient (NaCl `crypto_box`). There is no group key, so a removed member is simply left out.
+ * Seals and opens envelopes. The content is encrypted with a random key (NaCl `crypto_secretbox`), and that key is boxed for each recipient
+ * (NaCl `crypto_box`). There is no group key, so a removed member is simply left out.
  *
  *     version 1 · sender's X25519 key 32 · nonce 24 · count 1 · box 48 … · secretbox of (length 4 · content · padding)
  *
- * The boxes of *onlookers* use the nonce with its last bit flipped. Older apps take every welcome that they can open for their
- * own, and don't find these.
+ * *Onlookers* get an envelope only to learn what another device was sent. Their boxes use the nonce with its last bit flipped, so that
+ * older apps can't open them: those apps treat every welcome that they can open as addressed to themselves.
  */
 import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
 import { x25519 } from '@noble/curves/ed25519.js';
@@ -148,7 +148,7 @@ function openSecretbox(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): 
   }
 }
 
-/** `crypto_secretbox` behind a random nonce, for a key that both sides have. */
+/** Symmetric encryption with a shared key: a random nonce, followed by the `crypto_secretbox` of the content. */
 export function sealWithKey(key: Uint8Array, content: Uint8Array): Uint8Array {
   const nonce = secureRandomBytes(NONCE_BYTES);
   return concatBytes(nonce, secretbox(key, nonce).seal(content));

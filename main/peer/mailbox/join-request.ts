@@ -48,9 +48,9 @@ export interface JoinRequest {
   readonly admission: Admission;
   readonly keys: MailKeys;
   readonly isLearner: boolean;
-  /** The push subscription with which every member can ring the browser from its admission on. */
+  /** The push subscription with which every member can send push notifications to the browser, once it is admitted. */
   readonly signed?: SignedSubscription | undefined;
-  /** What older apps use in place of `signed`. It serves only to ring for the admission. */
+  /** The unsigned subscription that older apps use in place of `signed`. It serves only for the push notification about the admission. */
   readonly subscription?: Subscription | undefined;
   /** The joining peer's first records, all texts. */
   readonly greetings: readonly Message[];

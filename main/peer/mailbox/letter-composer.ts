@@ -208,7 +208,7 @@ export class LetterComposer {
 
 /** A run's position and hash, its checkpoint, and the counts. */
 const RUN_OVERHEAD = 272;
-/** A push section may name each device as rung, and its subscription as held. */
+/** Bytes per device in a push section, which may list the device in `rung` and its subscription in `held`. */
 const PUSH_BYTES_EACH = 8;
 const EMPTY_BLOB_SECTION_BYTES = 9;
 const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);

@@ -29,7 +29,7 @@ import type { MailStore } from './mail-store.ts';
 const INVITES_MAX = 64;
 /** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
-/** An invite's maker watches it this long after its end, to learn who came too late. Relays keep requests no longer. */
+/** An invite's creator watches it for this long after it expires, to learn who asked too late. Relays keep join requests no longer. */
 const OWN_WATCH_MS = 14 * DAY_MS;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
@@ -70,7 +70,7 @@ export class MailAdmitter {
   readonly #deps: MailAdmitterDeps;
   /** By tag. */
   #watched = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
-  /** The invites that admit. */
+  /** The invites through which a peer can still be admitted. */
   #open: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
@@ -191,7 +191,7 @@ export class MailAdmitter {
     return nextTurnAt;
   }
 
-  /** Gives a member's greetings to the replica like any mail, so duplicates cause nothing (M2). */
+  /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
   #takeGreetings(author: Member, messages: readonly Message[]): void {
     const { core, group, roster } = this.#deps;
     const isGenuine = (one: Message): boolean =>
@@ -199,7 +199,7 @@ export class MailAdmitter {
     const mayWrite =
       group.roster?.isMember(author.key) === true && !roster.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
-    // The name comes first, for the notification.
+    // The replica must learn the member's name before the messages, so that the notification can show it.
     core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });
     core.input({ kind: 'mail', mail: { kind: 'messages', messages } });
   }

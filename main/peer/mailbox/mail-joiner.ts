@@ -28,7 +28,7 @@ const SEEDS_FIRST_MS = 2_000;
 const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
-/** A member that is online gets this long to answer the request before the inviter's phone is rung. */
+/** A member that is online gets this long to answer the join request before a push notification is sent to the inviter's phone. */
 const DOORBELL_DELAY_MS = 8_000;
 
 export interface MailJoinerDeps {
@@ -80,14 +80,17 @@ export class MailJoiner {
     this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
   }
 
-  /** Posts the request now, unless it is on a relay with all greetings. Rings at once, since the peer may be about to stop. */
+  /**
+   * Posts the join request now, unless a relay already has it with all greetings. Sends the push notification to the inviter without the
+   * usual delay, since this peer may be about to stop.
+   */
   async flush(): Promise<void> {
     const { greetings, state } = this.#deps;
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
     await this.#ring();
   }
 
-  /** Rings once for a posted request that has no answer. A failed push is tried again in the next run. */
+  /** Sends the inviter one push notification for a posted join request that has no answer. A failed push is retried in the next run. */
   async #ring(): Promise<void> {
     const { doorbells, state } = this.#deps;
     const [{ doorbell }, { joining }] = [this.teasers, state.data];
@@ -145,7 +148,7 @@ export class MailJoiner {
     this.#ringAlarm.clear();
   }
 
-  /** Posts the request now, also if it is on a relay. A post that still waits for the rate limit serves later calls, too. */
+  /** Posts the join request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
   async post(): Promise<void> {
     const { greetings, invite, state } = this.#deps;
     const { joining } = state.data;

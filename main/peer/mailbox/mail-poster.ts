@@ -196,7 +196,8 @@ export class MailPoster {
     do {
       const event = await postStamped(this.#deps, {
         relays,
-        // The letter is planned again when it is built, so a text that has become due meanwhile may use this post, at a text's priority.
+        // The letter is planned again when it is built, so a chat message that has become due meanwhile may use this post, at `text`
+        // priority.
         priority: () => (this.#isWoken ? 'text' : PRIORITIES[task]),
         signal: abort.signal,
         onFirstCopy: () => {
@@ -271,7 +272,7 @@ export class MailPoster {
     const onlookers = new Set(
       devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
     );
-    // The sender's own box lets a restored data folder read what it has lost.
+    // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
     const fragment = must(fragments[index], 'within the letter');
     const content = sealer.seal(fragment, [keys.box, ...boxes], { onlookers });
     return { signer: keys.signer, tag, content };

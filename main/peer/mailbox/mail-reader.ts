@@ -167,7 +167,7 @@ export class MailReader {
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
   }
 
-  /** Any member can make up a run, so its seqs count only as far as the log or a trusted checkpoint reaches. */
+  /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
   #noteLetter({ events, letter, postedAt }: ReceivedLetter): void {
     const { core, onLetter, state } = this.#deps;
     const { checkpoints, run } = letter;

@@ -84,7 +84,7 @@ export interface MailServiceDeps extends Pick<
   readonly store: LogStore;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: Group) => Promise<void>;
-  /** Takes a member's read mark from its receipt. */
+  /** Called with the read mark in a member's receipt. */
   readonly onReadMark: (who: PeerKey, readTo: Seq) => void;
 }
 
@@ -97,7 +97,7 @@ export interface MailServiceOwner {
   readonly subscription: () => Subscription | null | undefined;
   /** The status or the deliveries may have changed. */
   readonly onChange: () => void;
-  /** The backlog of the start has been applied. */
+  /** Called once the mail that was waiting on the relays at startup has been applied. */
   readonly onRead: () => void;
 }
 
@@ -298,7 +298,7 @@ export class MailService {
     void this.#joiner?.post();
   }
 
-  /** Does now what a joining peer would do within seconds. */
+  /** Posts a due join request and sends the inviter's push notification now, instead of a few seconds later. */
   flushJoinRequest(): void {
     void this.#joiner?.flush();
   }
@@ -500,7 +500,7 @@ export class MailService {
     await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
   }
 
-  /** Publishes this device's keys, and carries what the log and the heartbeats say into the mailbox's state. */
+  /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   #syncWithGroup(): void {
     const { core, group, members, network, outbox, status } = this.#deps;
     const { roster, state } = this.#owner;
@@ -534,7 +534,7 @@ export class MailService {
       this.#heartbeats.set(key, commit);
       state.machine.heartbeat(key, commit, now());
     }
-    // A receipt may cover records whose numbers this peer has learnt only since.
+    // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
     for (const [key, { commit }] of Object.entries(state.data.members)) {
       state.machine.deliveries.received(key, commit, null);
     }

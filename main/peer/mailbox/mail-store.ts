@@ -1,6 +1,6 @@
 /**
- * What the mailbox remembers of one group between runs, in `mailbox.json`. It holds ids, times and push subscriptions, but no text.
- * Losing it costs reposts and a longer first fetch, and no message.
+ * Persists one group's mailbox state in `mailbox.json`. The file holds ids, times and push subscriptions, but no message content. Losing it
+ * causes reposts and a longer first fetch, but loses no message.
  */
 import * as v from 'valibot';
 import { files } from '#platform/files';
@@ -103,7 +103,7 @@ const MACHINE = {
 };
 
 const STATE = v.object({
-  /** The user keeps this app out. */
+  /** The user has opted this device out of the mailbox. */
   isOut: v.boolean(),
   /** The last `MailboxOptions.choose` that was applied. */
   chosen: v.array(v.string()),
@@ -203,7 +203,7 @@ export class MailStore {
   /** Mutable; call {@link changed} afterwards, and after a call of the machine. */
   readonly data: MailData;
   readonly machine: MailMachine;
-  /** Set if the file was damaged. The user's choices are lost then, and the caller has to take the cautious ones. */
+  /** Set if the file was damaged. The user's settings are lost then, and the caller has to fall back to cautious ones. */
   readonly damage: PeerError | null;
   /** Null if the file must not be overwritten. */
   readonly #path: string | null;

@@ -1,6 +1,6 @@
 /**
- * A peer's mailbox: sealed envelopes on Nostr relays for members that are away (docs/mailbox.md). This is its API and its
- * switch. It loads and starts mail-service.ts while the group has relays and this peer takes part, and costs nothing otherwise.
+ * A peer's mailbox: sealed envelopes on Nostr relays for members that are offline (docs/mailbox.md). This class is its API, and turns it on
+ * and off: it loads and starts mail-service.ts while the group has relays and this peer takes part, and costs nothing otherwise.
  */
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
@@ -88,7 +88,7 @@ export class Mailbox {
     return !this.#deps.members.mail.isEmpty && this.#roster.relays.length > 0;
   }
 
-  /** Names the group's relays; none switches the mailbox off. For admins. Resolves once the record is durable. */
+  /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
   chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
@@ -172,7 +172,7 @@ export class Mailbox {
     return machine.claims(wallNow());
   }
 
-  /** A hidden page may be stopped at any moment, so its texts are posted without the usual delays. */
+  /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
     if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
     if (isHidden) this.#service?.flushJoinRequest();
@@ -195,7 +195,7 @@ export class Mailbox {
     return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
-  /** Whether a browser can't ring, by its HELLO or else by its newest letter. */
+  /** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
   get #phonesNeedComputer(): boolean {
     const { members, status } = this.#deps;
     return status
@@ -209,7 +209,7 @@ export class Mailbox {
       });
   }
 
-  /** The user has read on, which the next receipt tells. */
+  /** Called when the user's read mark has advanced. The next receipt reports it. */
   noteReadMark(): void {
     this.#service?.noteReadMark();
   }
@@ -429,7 +429,7 @@ export class Mailbox {
     this.#hasWithdrawn = false;
   }
 
-  /** The other members must not be told that their messages are left for a peer that won't fetch them. */
+  /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */
   async #withdrawKeys(): Promise<void> {
     const { core, group, members, outbox } = this.#deps;
     if (

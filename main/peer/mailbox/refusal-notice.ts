@@ -1,4 +1,7 @@
-/** Tells joining peers by mail that their invite is revoked or used up. A notice is a list of marks, filled up with random bytes. */
+/**
+ * Tells joining peers by mail that their invite is revoked or used up. A notice is a list of *marks*, the 32-byte ids of the refused
+ * requests, padded with random bytes.
+ */
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';

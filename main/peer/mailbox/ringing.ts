@@ -16,7 +16,10 @@ export interface PendingClaim {
 }
 
 export interface Doorbells {
-  /** A string that changes whenever the user's doorbell has to be made again. Null unless one of the user's phones wants to be rung. */
+  /**
+   * A string that changes whenever the user's doorbell (the prepared push notification that an invitee is waiting) must be rebuilt. Null
+   * unless one of the user's phones wants that notification.
+   */
   readonly source: () => string | null;
   /** Makes a doorbell for an invite that expires at `inviteUntil`, or never if that is 0. */
   readonly make: (inviteUntil: number) => Doorbell | null;
@@ -29,7 +32,7 @@ export interface Ringing {
   readonly doorbells: Doorbells;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly duty: () => Promise<RingDuty>;
-  /** Makes the ring claim for a letter that is about to be signed. */
+  /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
   readonly read: (letter: Letter) => void;

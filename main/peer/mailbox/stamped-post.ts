@@ -1,4 +1,4 @@
-/** Posts one of this device's stored events, with a time that no reader's cursor has passed. */
+/** Posts one of this device's stored (non-ephemeral) events, with a timestamp newer than every reader's cursor, so that none skips it. */
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import { wallNow } from '../clock.ts';
 import type { MailStore } from './mail-store.ts';

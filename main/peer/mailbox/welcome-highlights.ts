@@ -24,7 +24,7 @@ import type { History } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
-/** Only the newest open lists are tried; the window lists no more either. */
+/** Only this many of the newest open lists are considered; the UI shows no more than that either. */
 const LISTS_MAX = 100;
 
 export interface HighlightDeps {

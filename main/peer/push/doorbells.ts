@@ -1,4 +1,7 @@
-/** Makes the doorbell of the user's phone for a teaser, and rings one that a teaser has brought. */
+/**
+ * Builds and sends doorbells: prepared push notifications that tell an inviter's phone that somebody is waiting to join. The inviter puts
+ * one into the invite's teaser, and the joining peer sends it.
+ */
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type Doorbell, doorbellPush, tokenExpiries } from '../../../shared/push/doorbell.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
@@ -13,7 +16,7 @@ import { encryptPush, vapidAuthorization } from './encryption.ts';
 import type { SubscribersDeps } from './subscribers.ts';
 import { isSent } from './web-push-client.ts';
 
-/** An undelivered ring is replaced by the next one, and by no other push. */
+/** The Web Push topic of doorbells: an undelivered doorbell push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
 export interface DoorbellsDeps extends Pick<SubscribersDeps, 'group' | 'status'> {

@@ -1,4 +1,4 @@
-/** Hosts the `Ringer`: gives it the letters, and sends the pushes that it decides on. */
+/** Runs the `Ringer` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
 import { type Letter, recipientOf, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
@@ -30,7 +30,7 @@ import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-cl
 
 /** How often the alerts that wait are looked at. */
 const POLL_MS = 1_000;
-/** An older record comes from a catch-up, and the computer that saw it first has rung for it. */
+/** An older record comes from a catch-up, and the computer that saw it first has already sent its push notification. */
 const FRESH_MS = 10 * 60_000;
 /** Time for the join request of a direct chat to be posted, and for a first answer to follow the acceptance. */
 const DIRECT_MS = 3_000;
@@ -126,13 +126,13 @@ export class PushSender implements Ringing {
     this.#afterLetter();
   }
 
-  /** Takes the replica's new records, for the pages whose subscription only computers have. */
+  /** Handles the replica's new records, to notify the browser peers whose push subscription only computers have. */
   hearReplica(records: readonly Message[]): void {
     const sealed = [...this.#deps.members.push.all].filter(
       ([key]) => !(key in this.#mail.subscriptions),
     );
     if (!this.canRing || sealed.length === 0) return;
-    // A text that one of these computers wrote before this peer started is skipped: its author has rung for it.
+    // A message that one of these computers wrote before this peer started is skipped: its author has already sent the push.
     const computers = new Set(sealed.flatMap(([, { recipients }]) => recipients));
     const at = now();
     const fresh = records.filter(

@@ -50,7 +50,7 @@ export class Push {
     this.#readMarks.set(who, Math.max(readTo, this.#readMarks.get(who) ?? 0));
   }
 
-  /** Tells a member's closed page about a direct chat with this user. */
+  /** Sends a push notification about a direct chat with this user to a member's browser whose tab is closed. */
   notifyDirect(device: PeerKey, push: DirectPush): void {
     void this.#sender?.then((sender) => sender.notifyDirect(device, push));
   }

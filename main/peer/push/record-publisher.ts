@@ -1,6 +1,7 @@
 /**
- * Keeps a browser's subscription in a PUSH record, for the computers that can't get it from letters. Those are the computers with an
- * older app or, if the page has no forwarder, all of them: such a page may be served by a member, and then reaches no relay.
+ * Keeps a browser peer's push subscription in a PUSH record, for the computers that can't get it from letters. Those are the computers with
+ * an older app or, if the browser peer has no push forwarder, all of them: its web app may then be served by a member, in which case it
+ * reaches no relay.
  */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';

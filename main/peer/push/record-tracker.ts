@@ -1,4 +1,7 @@
-/** The newest records, from letters or from the replica. Turns their texts into alerts, which later edits and deletions change. */
+/**
+ * Tracks the newest records, from letters or from the replica. Turns each chat message among them into an alert (a reason for a push
+ * notification), and applies later edits and deletions to it.
+ */
 import type { Head } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';

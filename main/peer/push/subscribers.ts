@@ -1,4 +1,4 @@
-/** The devices that this peer can ring: their subscriptions, whether they are online, and what they have. */
+/** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
 import type { MailState } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -20,7 +20,7 @@ export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members
 }
 
 export class Subscribers {
-  /** The subscriptions in join requests. An older app's page has no other until it is opened again. */
+  /** The subscriptions from join requests. A browser peer of an older version publishes no other one until it is opened again. */
   readonly requested = new Map<PeerKey, Subscription>();
   /** The subscriptions that can't be used: the push service has ended them, or their endpoint or keys are not acceptable. */
   readonly ended = new WeakSet<Subscription>();
@@ -93,8 +93,8 @@ export class Subscribers {
   }
 
   /**
-   * Elects the computer that rings, as older apps do: among the connected computers the subscriber's own come first, then the
-   * lowest key.
+   * Elects the computer that sends a device's push notifications, by the same rule as older apps: among the connected computers, the
+   * subscriber's own come first, then the lowest key.
    */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
     const { group, members } = this.#deps;

@@ -1,7 +1,7 @@
 /** The site's English texts. The browser fills in `{by}`, `{group}` and `{count}`, since only it sees the invitation. */
 export const siteEnglish = {
   language: 'en',
-  /** The same page in the other language, as that one calls itself. */
+  /** The label of the link to this page in the other language: that language's name for itself. */
   other: 'Deutsch',
 
   description:

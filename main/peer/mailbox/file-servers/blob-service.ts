@@ -31,7 +31,7 @@ import { withTimeout } from '../../with-timeout.ts';
 
 /** Changes within this time share one step. */
 const BATCH_MS = 50;
-/** A photo that is on no server after this long gets a reduced picture, since its page may close soon. */
+/** If a photo is on no file server after this long, a reduced picture is sent for it, since the sender's browser tab may close soon. */
 const FIRST_COPY_MS = 3_000;
 
 type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'>;
@@ -91,7 +91,7 @@ export class BlobService implements FileMailer {
       self: group.self,
       announce: () => {
         this.#news.made++;
-        // The owed receipt is stored, so the news outlasts a restart.
+        // The fact that a receipt is due is persisted, so the announcement survives a restart.
         state.machine.requireReceipt('due');
       },
       isOwnDevice: (key) => group.isSelf(key),
@@ -259,7 +259,7 @@ export class BlobService implements FileMailer {
   }
 
   #wakeWithin(ms: number): void {
-    // A group that has never had servers pays nothing.
+    // No timer runs for a group that has never had file servers.
     if (!this.#isClosed && this.#deps.roster.fileServerChoice !== null)
       this.#alarm.within(Math.max(ms, BATCH_MS));
   }
@@ -278,7 +278,7 @@ export class BlobService implements FileMailer {
     this.#reportedStatus = status;
   }
 
-  /** Tells the window of changed states, and the other members of files that have arrived. */
+  /** Reports changed transfer states to the UI, and makes a receipt due to tell the other members of files that have arrived. */
   #reportFiles(recent: readonly SentFile[]): void {
     if (this.#files === null) return;
     const [{ local, sender }, { self }] = [this.#files, this.#context];

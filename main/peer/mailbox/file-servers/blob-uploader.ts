@@ -1,4 +1,4 @@
-/** Brings a sealed blob onto two of the group's servers, and asks the servers to delete the blobs that are no longer needed. */
+/** Uploads a sealed blob to two of the group's file servers, and asks the servers to delete the blobs that are no longer needed. */
 import { COPIES, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { wallNow } from '../../clock.ts';
 import { withTimeout } from '../../with-timeout.ts';
@@ -8,7 +8,7 @@ import { hashOfPart, HEDGE_MS } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
 
-/** While two uploads of a blob are under way, a spare server waits this long for their progress. */
+/** Once two uploads of a blob have started, a further server is tried only after this long without progress. */
 const SPARE_MS = 30_000;
 
 export interface BlobSource {

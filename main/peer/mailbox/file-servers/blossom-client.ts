@@ -18,7 +18,7 @@ const TOKEN_KIND = 24_242;
 const TOKEN_MARGIN_MS = 300_000;
 /** A request ends after this long without a byte of the response. */
 const SILENCE_MS = 10_000;
-/** A slower request ends too. This is 80 kbit/s. */
+/** The minimum throughput, 80 kbit/s. A slower request is aborted. */
 const BYTES_PER_MS_MIN = 10;
 /** After this much silence the next server is asked as well (a hedged request): a phone may be open only for seconds. */
 export const HEDGE_MS = 2_000;
@@ -146,7 +146,7 @@ export class BlossomClient {
         content: verb,
       };
       const json = JSON.stringify(signEvent(fields, signer));
-      // At a multiple of three bytes, base64 and base64url agree. Servers differ in which they take.
+      // Servers differ in whether they accept base64 or base64url. With the JSON padded to a multiple of three bytes, the two agree.
       const token = btoa(json.padEnd(Math.ceil(json.length / 3) * 3));
       const headers = { ...request.headers, Authorization: `Nostr ${token}` };
       return this.#request(server, verb === 'upload' ? verb : hash, { ...request, headers });
@@ -201,7 +201,7 @@ function isTransient(status: number): boolean {
   return status === 429 || status >= 500;
 }
 
-/** Tests whether a server takes a stranger's ciphertext and serves it back. */
+/** Tests whether a server accepts an encrypted upload from an unknown user, and serves it back. */
 export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,

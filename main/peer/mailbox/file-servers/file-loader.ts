@@ -1,4 +1,7 @@
-/** Downloads the wanted files that no connected peer has from the group's servers, and asks the members for those that are not there. */
+/**
+ * Downloads wanted files from the group's file servers when no connected peer has them. If the servers lack a file too, asks the members to
+ * upload it.
+ */
 import { DIGEST_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
 import { WANTS_MAX } from '../../../../shared/mailbox/blob-section.ts';
 import type { FileMail } from '../../../../shared/mailbox/status.ts';

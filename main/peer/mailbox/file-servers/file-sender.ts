@@ -239,7 +239,7 @@ export class FileSender {
       onProgress: () => {
         wakeWithin(0);
         if (this.#copiesOf(file) === 0) return;
-        // One copy is enough for the others to begin, and a page may be closed before the second.
+        // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
           pointing ??= outbox.sendSilently(
@@ -256,7 +256,10 @@ export class FileSender {
     return (await pointing) !== false && isStored;
   }
 
-  /** A part is one chunk, and the first one begins with the manifest. The store verifies both, so the key never seals other bytes. */
+  /**
+   * A part holds one chunk, and the first part begins with the manifest. The file store verifies both, so this key never encrypts different
+   * bytes.
+   */
   async #seal(file: SentFile, index: number): Promise<Uint8Array | null> {
     const { blobs, index: known } = this.#deps.files;
     const manifest = await blobs.manifestOf(file.digest);

@@ -120,7 +120,7 @@ export class HistoryLoader {
       data.seen = 0;
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
-    // The silent server may come back before another member sends a new offer.
+    // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
     const isKept = verified === 'in-doubt' && !data.blobs.offers.some((one) => one.from === from);
     if (isKept) data.blobs.offers.push(received);
     if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();

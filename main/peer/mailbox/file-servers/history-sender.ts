@@ -1,6 +1,6 @@
 /**
- * Seals the entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob keeps texts that are deleted
- * later, so its key is random, and it is deleted as soon as those devices have it.
+ * Encrypts the log entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob still contains messages
+ * that are deleted later, so its key is random, and the blob is deleted as soon as those devices have it.
  */
 import { DAY_MS, HOUR_MS } from '../../../../shared/durations.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';

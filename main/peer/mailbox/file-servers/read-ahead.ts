@@ -1,4 +1,4 @@
-/** Overlaps the work on one part of a blob with the reading of the next, for one more part in memory. */
+/** Prefetches the next part of a blob while the current one is processed, at the cost of one more part in memory. */
 
 /** Wraps `read`. Once a part has been read, the next one is read in advance; after a failure it is not. */
 export function withReadAhead<Failure>(

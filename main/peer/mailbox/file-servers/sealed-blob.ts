@@ -34,8 +34,8 @@ export interface PartPosition {
 }
 
 /**
- * Salt and digest are in the file's record, which every released app erases when the message is deleted. The id keeps a member
- * from naming the same blob in another message, and so having it deleted.
+ * Derives a file's blob key with HKDF. The salt and the digest are in the file's record, which every released app erases when the message
+ * is deleted. Including the message id keeps a member from referring to the same blob in another message, and so getting it deleted.
  */
 export function fileKeyOf({
   digest,

@@ -1,6 +1,6 @@
-/** Which relay URLs lead to the same place. */
+/** Normalises relay URLs, to detect the ones that refer to the same server. */
 
-/** Public relays that share a host, by their other name. */
+/** Maps a public relay to another one that runs on the same host. */
 const ALIASES: ReadonlyMap<string, string> = new Map([['nostr.mom:443', 'nos.lol:443']]);
 
 export function withoutFinalSlash(url: string): string {
@@ -16,7 +16,7 @@ export function normalised(url: string): string {
   );
 }
 
-/** Host name and port, by which rate limits count. */
+/** Host name and port: the key under which rate limits are tracked. */
 export function serverOf(url: string): string {
   return normalised(url).split('/')[2] ?? url;
 }

@@ -1,4 +1,4 @@
-/** The replies that a session waits for, and a watchdog for a relay that owes one and is silent. */
+/** The replies that a relay session is waiting for, with a watchdog that fires if the relay stays silent while a reply is outstanding. */
 import type { Timer } from '#platform/runtime';
 import { monotonicNow } from '../../clock.ts';
 import type { Reply } from './reply.ts';

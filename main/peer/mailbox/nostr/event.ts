@@ -8,7 +8,7 @@ import { wallNow } from '../../clock.ts';
 import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../../network/nostr-relays.ts';
 
 export const STORED_KIND = 4_871;
-/** Relays forward events of this range, and keep them for minutes at most. */
+/** Relays forward ephemeral kinds (NIP-01, 20000–29999), and keep such events for minutes at most. */
 export const EPHEMERAL_KIND = 24_871;
 /** NIP-42. */
 const AUTH_KIND = 22_242;

@@ -1,4 +1,4 @@
-/** Packs keys into filters, and filters into REQs, within the limits of common relays. */
+/** Packs author keys and tags into Nostr filters, and filters into REQ messages, within the limits of common relays. */
 import { EPHEMERAL_KIND, type NostrFilter, STORED_KIND } from './event.ts';
 import type { KeyField } from './subscriber.ts';
 

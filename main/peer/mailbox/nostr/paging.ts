@@ -28,7 +28,7 @@ export async function fetchPages(
       const [filter, other] = open.filter((one) => matches(one, event));
       if (filter === undefined) return;
       count++;
-      // An event with the tags of two filters doesn't tell how far either has come.
+      // An event that matches two filters doesn't show how far back either filter has been paged.
       if (other === undefined)
         oldest.set(filter, Math.min(oldest.get(filter) ?? Infinity, event.created_at));
     });

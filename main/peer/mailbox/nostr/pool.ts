@@ -31,7 +31,7 @@ export interface RelayPoolOptions {
   /** URLs from this computer's own options, or a pattern for them. Any other must be `wss://`, and lead to public addresses only. */
   readonly allowed: readonly string[] | RegExp;
   readonly log: Logger;
-  /** Where to remember across restarts which relays have asked for a lower rate. */
+  /** The folder in which to persist which relays have rate-limited this client. */
   readonly folder?: string | null;
   readonly webSockets?: WebSockets;
 }

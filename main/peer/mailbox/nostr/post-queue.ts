@@ -1,6 +1,4 @@
-/**
- * Hands the tokens of the relays' rate limits to waiting posts by priority, and sends each event to two relays with different addresses.
- */
+/** Queues posts by priority until the relays' rate limits allow them, and sends each event to two relays with different addresses. */
 import { crypto } from '#platform/crypto';
 import { COPIES } from '../../../../shared/mailbox/state.ts';
 import { Alarm } from '../../clock.ts';
@@ -19,8 +17,8 @@ const RANKS: Readonly<Record<PostPriority, number>> = {
 };
 
 /**
- * WebRTC offers leave this many tokens to texts: a page repeats its offers in each of its groups, even when no computer is online to
- * answer.
+ * WebRTC offers leave this many rate-limit tokens for chat messages: a browser peer repeats its offers in each of its groups, even when no
+ * computer is online to answer.
  */
 const OFFER_RESERVE = 2;
 

@@ -1,4 +1,7 @@
-/** Tests whether a relay keeps a stranger's event. It reads on a new socket, because some relays serve an event only to its writer. */
+/**
+ * Tests whether a relay stores an event from an unknown key. It reads the event back on a new socket, because some relays serve an event
+ * only to its writer.
+ */
 import { crypto } from '#platform/crypto';
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { eventOf, randomSigner, STORED_KIND } from './event.ts';
@@ -44,7 +47,7 @@ export class Prober {
     const { lastStored, limiter } = this.#relay;
     if (limiter.tokens < 1) {
       if (limiter.fault !== null) return outcomeOf(limiter.fault);
-      // The app's own rate limit says nothing against the relay, so the last post stands in for the probe's event.
+      // The app's own rate limit is no fault of the relay, so the last stored event is read back instead of posting a probe event.
       return lastStored === null
         ? { result: 'refusing', detail: 'rate-limit' }
         : this.#read(endpoint, lastStored);

@@ -1,4 +1,4 @@
-/** The servers that have refused an event for its rate within the last day. Losing the file costs one more refusal. */
+/** Persists which relay servers have rate-limited this client within the last day. Losing the file costs one more rejected event. */
 import { files } from '#platform/files';
 import * as v from 'valibot';
 import { DAY_MS } from '../../../../shared/durations.ts';

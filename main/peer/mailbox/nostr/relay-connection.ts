@@ -16,7 +16,7 @@ const STABLE_MS = 60_000;
 const ABUSE_FAILURES = 6;
 
 export interface ConnectionParts {
-  /** Null for a URL that is forbidden by its form. */
+  /** Null if the URL is forbidden by its syntax alone, such as its scheme. */
   readonly endpoint: RelayEndpoint | null;
   readonly limiter: WriteLimiter;
   readonly log: Logger;
@@ -87,7 +87,7 @@ export class RelayConnection {
     return isHeld;
   }
 
-  /** The network may have changed: tests an open socket, and forgets the failures unless they were the relay's abuse. */
+  /** Call it when the network may have changed. Tests an open socket, and resets the backoff unless the relay was flooding or forging. */
   recheck(): void {
     this.session?.test();
     if (this.#wasAbusive) return;

@@ -33,7 +33,7 @@ interface SessionState {
 
 export class RelayReader {
   readonly #connection: RelayConnection;
-  /** Each with the function that releases the connection. */
+  /** Maps each subscriber to the function that releases its hold on the connection. */
   readonly #subscribers = new Map<Subscriber, () => void>();
   #state: SessionState | null = null;
   #announced: string;

@@ -53,7 +53,10 @@ function reasonOf(value: unknown): string {
   return typeof value === 'string' ? value.slice(0, TEXT_CHARS_MAX).replace(/^ERROR: /, '') : '';
 }
 
-/** Only the prefix of a reason is standardised, and a wrong clock has none of its own. The first match counts. */
+/**
+ * Patterns that classify a relay's rejection reason. Only the reason's prefix is standardised, and there is no prefix for a bad timestamp.
+ * The first match wins.
+ */
 const REFUSALS: readonly (readonly [RegExp, RelayRefusal])[] = [
   [/^rate-limited|rate.?limit|too (?:fast|many|much)|slow down/i, 'rate-limit'],
   [

@@ -13,7 +13,7 @@ const OPEN_MAX = 4;
 /** The most urgent first. */
 const PURPOSES = ['read-back', 'reading', 'lookup'] as const;
 export type RequestPurpose = (typeof PURPOSES)[number];
-/** The tokens that a REQ waits for. Lookups leave enough for a group's start. */
+/** How many rate-limit tokens must be available before a REQ is sent. Lookups leave enough for the requests of a group that starts up. */
 const TOKENS_NEEDED: Readonly<Record<RequestPurpose, number>> = {
   'read-back': -Infinity,
   reading: 1,

@@ -8,7 +8,7 @@ const SEEN_MAX = 50_000;
 /** The fields of a Nostr filter by which the mailbox finds events. */
 export const KEY_FIELDS = ['authors', '#t'] as const;
 export type KeyField = (typeof KEY_FIELDS)[number];
-/** Each key with the subscriber's version that added it. */
+/** Maps each author key or tag to the subscriber's `version` in which it was added. */
 type Keys = Readonly<Record<KeyField, ReadonlyMap<string, number>>>;
 
 export class Subscriber {

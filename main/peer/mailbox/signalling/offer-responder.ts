@@ -1,4 +1,7 @@
-/** A computer's side of signalling: checks the offers on the relays, waits for its turn, and answers unless another has. */
+/**
+ * A computer's side of WebRTC signalling: validates the SDP offers on the relays, waits for its turn, and answers unless another computer
+ * already has.
+ */
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
@@ -21,7 +24,7 @@ const FRESH_MS = 60_000;
 const TURN_MS = 3_000;
 /** After this long the browser has given up. */
 const ANSWER_MS = 13_000;
-/** A new subscription looks back this far, for an offer that has overtaken it. */
+/** A new subscription looks back this far, to catch an offer that was posted just before the subscription opened. */
 const LOOK_BACK_MS = 5_000;
 /**
  * Answers have priority over all mail, so no source of offers may use up a relay's rate limit. All holders of invites count as one

@@ -22,7 +22,7 @@ import { sealTeaser } from './sealed-teaser.ts';
 const INVITES_MAX = 4;
 /** Relays forget, so an unchanged teaser is posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
-/** A wake after this long compares the pins' texts too, and retries a failed post. */
+/** After this long, the next `wake` also checks the pinned messages for edits, and retries a failed post. */
 const CHECK_MS = 60_000;
 
 export interface TeaserPosterDeps extends HighlightDeps {
@@ -92,7 +92,7 @@ export class TeaserPoster {
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (teaser === null) return;
     const doorbell = doorbells.source();
-    // Keyed, so that the state file confirms no guess of a deleted text.
+    // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
     const digest = hexOf(hmac(identity.privateKey, encodeUtf8(JSON.stringify([teaser, doorbell]))));
     const isDue = ({ key }: OwnInvite): boolean => {
       const posted = teasers[key];
