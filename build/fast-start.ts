@@ -16,8 +16,9 @@ interface Program {
 }
 
 /**
- * Rolldown's `codeSplitting`, such that a program starts from a handful of files. By default each dynamic import splits
- * off whatever it shares with the program, and there are fifty. `roots`: each program's first module, by its name.
+ * Options for Rolldown's `codeSplitting` that let each program start from a handful of files. By default each dynamic import
+ * splits the modules that it shares with the program into a chunk of their own, and there are fifty. `roots` maps each program's
+ * name to its entry module.
  */
 export function splitByPrograms(roots: Readonly<Record<string, string>>) {
   const groups = [
@@ -32,8 +33,8 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
 }
 
 /**
- * Names a module's chunk after the programs that import it statically; null if it is only loaded on demand. What another
- * program loads on demand is kept apart from a program's own modules, or the headless peer would load Electron with it.
+ * Names a module's chunk after the programs that import it statically; null if it is only loaded on demand. A program's module
+ * that another program loads on demand goes into a separate chunk; otherwise the headless peer would load Electron along with it.
  */
 function chunkByPrograms(
   roots: Readonly<Record<string, string>>,

@@ -11,8 +11,8 @@ import { oldBrowserNotice } from './old-browser-notice.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * In the page itself, since a static host sends no headers. The peers' connections are the worker's, and a group chooses
- * its own relays.
+ * The content security policy. It is embedded in the HTML, since a static host sends no custom headers. Connections to peers are
+ * made by the worker, and each group chooses its own relays.
  */
 const POLICY = [
   "default-src 'none'",
@@ -72,7 +72,7 @@ function progressiveWebApp(): Plugin {
         // A classic script, which every browser can register.
         const source = `const BUILD = ${JSON.stringify({ id, first, onDemand })};\n${code}`;
         this.emitFile({ type: 'asset', fileName: 'service-worker.js', source });
-        // For web/peer/page/home-screen.ts.
+        // A manifest without `start_url`, for web/peer/page/home-screen.ts.
         const manifest = readFileSync(root + copies['manifest.webmanifest'], 'utf8');
         const withoutStart = manifest.replace(/^.*"start_url".*\n/m, '');
         this.emitFile({ type: 'asset', fileName: 'home-screen.webmanifest', source: withoutStart });
@@ -84,7 +84,7 @@ function progressiveWebApp(): Plugin {
   };
 }
 
-/** See web/peer/worker/entry.ts. */
+/** Fails the build if a chunk imports the worker's entry point; web/peer/worker/entry.ts says why. */
 function entryIsNotImported(): Plugin {
   return {
     name: 'entry-is-not-imported',
@@ -97,7 +97,7 @@ function entryIsNotImported(): Plugin {
   };
 }
 
-/** Each further file of the page or of the worker could cost a phone a round trip. */
+/** Chunk groups that keep the startup code in few files: each extra file of the page or the worker could cost a phone a round trip. */
 const PAGE_START = { name: 'start', tags: ['$initial' as const] };
 const LAUNCH = { name: 'launch', test: /web[\\/]peer[\\/]page[\\/]launch\.ts$/, priority: 1 };
 const WORKER_START = {
@@ -106,7 +106,10 @@ const WORKER_START = {
   test: (id: string) => !id.endsWith('/worker/entry.ts'),
 };
 
-/** Runs web/peer/page/launch.ts ahead of the page's script, which imports it: as an import it would wait until that is parsed. */
+/**
+ * Runs web/peer/page/launch.ts as a separate script before the page's main script. As a mere import of that script, it would not
+ * run until the main script is parsed.
+ */
 function launchFirst(): Plugin {
   return {
     name: 'launch-first',

@@ -3,10 +3,10 @@
  * display they are tiled windows; without one they share this terminal: each line is prefixed with the
  * peer's number, and `2 hello` (or `2: hello`) is typed into peer 2.
  *
- *   --lab        one window that shows them at work, and buttons to break them
- *   --mailbox    starts two local relays and file servers; `2 /start` starts a peer again that has ended
- *   --peers N    how many (3)
- *   --data DIR   where their folders live; given again, it opens the same group (a temporary one)
+ *   --lab        a single inspector window that shows the peers, with buttons to inject faults
+ *   --mailbox    starts two local relays and file servers; `2 /start` restarts peer 2 after it has exited
+ *   --peers N    number of peers (default: 3)
+ *   --data DIR   parent of the peers' data folders; reusing it reopens the same group (default: a temporary folder)
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -101,8 +101,8 @@ async function planPeers(count, folder, { fileServers, relays }) {
 }
 
 /**
- * Starts two servers, because a message counts as left only on two. They keep their data in memory, and end with this
- * script. A reused folder keeps their ports, because the group has stored their URLs.
+ * Starts two servers, because a message counts as stored in the mailbox only once two have it. They keep their data in memory,
+ * and end with this script. A reused folder keeps their ports, because the group has stored their URLs.
  * @param {'relay' | 'file-server'} kind
  * @param {string} folder
  * @returns {Promise<readonly string[]>}

@@ -19,6 +19,6 @@ runScript(async () => {
   }
   if (!serverCanBeBuilt()) await installForServer();
   await buildIfStale(['server']);
-  // The page would need the renderer's packages, which this installation leaves out.
+  // Omit the browser peer: building it needs the renderer's packages, which this installation leaves out.
   makeServerFolder({ hasPage: false });
 });

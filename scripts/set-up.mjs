@@ -44,12 +44,12 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @typedef {object} Wanted
  * @property {boolean} [electron] an Electron and the libraries it links to
  * @property {boolean} [displayServer] Xvfb, where there is no display
- * @property {boolean} [sleep] what a test needs to play a computer that sleeps, where it can be installed
- * @property {boolean} [internet] what a test needs to simulate the internet, where it can be installed
+ * @property {boolean} [sleep] the packages that tests need to simulate system sleep, if they can be installed
+ * @property {boolean} [internet] the packages that tests need to simulate the internet, if they can be installed
  * @property {boolean} [webKit] WebKit for the tests of the phone's page, where it can be installed
  * @property {boolean} [workerd] Cloudflare's runtime for the test of the forwarder, where it has a build
- * @property {boolean} [systemNode] that dist/main/cli.js runs in one process on the system's Node, however old
- * @property {boolean} [optimised] no quickly compiled SQLite
+ * @property {boolean} [systemNode] make dist/main/cli.js run in a single process on the system's Node, however old that is
+ * @property {boolean} [optimised] require an optimised SQLite addon rather than the quick, unoptimised build
  * @property {() => Promise<void>} [meanwhile] work that needs only the npm packages, done beside the other steps
  */
 
@@ -113,7 +113,7 @@ async function install(wanted) {
   const found = wanted.electron ? findElectron() : null;
   const takesStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
   const addon = await missingAddon(wanted, takesStandIn || found?.kind === 'stand-in');
-  // A failure waits for the other steps: they must not outlive the lock.
+  // Let all steps settle before reporting a failure, so that none keeps running after the lock is released.
   const outcomes = await Promise.allSettled([
     addon && installAddon(addon),
     installForWindows(wanted, takesStandIn),

@@ -1,9 +1,10 @@
 /**
- * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the site's
- * public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
- * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN replaces the STUN servers, and
- * LOCKSTEP_MAILBOX and LOCKSTEP_FILE_SERVERS the servers for groups that start in a browser. It also builds dist/forwarder;
- * LOCKSTEP_FORWARDER is the URL at which that is published. Without it, only computers ring phones.
+ * `npm run site` builds dist/site: the landing page, the invite page, the browser peer and the playground. LOCKSTEP_SITE is the
+ * site's public URL; give `npm run pack` the same value so that the app's invite links point there. LOCKSTEP_RELEASES is the
+ * latest release's page, as for `npm run pack`; without it, the site offers no downloads. LOCKSTEP_STUN overrides the STUN
+ * servers. LOCKSTEP_MAILBOX and LOCKSTEP_FILE_SERVERS override the relays and file servers for groups created in a browser. The
+ * script also builds the push forwarder, dist/forwarder; LOCKSTEP_FORWARDER is the URL at which that is published. Without it,
+ * only computers can send push notifications to phones.
  */
 import { join } from 'node:path';
 import { buildIfStale } from './build.mjs';

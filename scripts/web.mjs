@@ -7,7 +7,7 @@ import { serveFolder } from './lib/serve-folder.mjs';
 import { Complaint, runScript, say, step } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
-/** Fixed, because a browser keeps its groups by origin, and a group its relays by URL. */
+/** The ports are fixed, because a browser stores its groups per origin, and a group stores the URLs of its relays. */
 const SITE_PORT = 7480;
 const RELAY_PORTS = [7481, 7482];
 const FORWARDER_PORT = 7483;

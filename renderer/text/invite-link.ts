@@ -34,7 +34,7 @@ export function isSiteLink(link: string): boolean {
   return /^https?:/.test(link);
 }
 
-/** What the holder of the link gets. */
+/** The sentence that tells the inviter what access the link gives to anyone who has it. */
 export function trustLineFor(link: string): string {
   return isMailLink(link) ? t.mailbox.invite.trust : t.invite.trust;
 }

@@ -9,7 +9,7 @@ import { build, runnerImport } from 'vite';
 import { licencesOfWeb } from './licences.mjs';
 import { nodeModules, root } from './paths.mjs';
 
-/** As web/site/browser/invitation.ts links to it. */
+/** The browser peer's path on the site. It must match the link in web/site/browser/invitation.ts. */
 const BROWSER_PEER_PAGE = 'app';
 
 const source = join(root, 'web', 'site');
@@ -18,7 +18,8 @@ const source = join(root, 'web', 'site');
 
 /**
  * @param {string} folder the output folder; its contents are replaced
- * @param {Addresses} addresses without `relays`, the browser peer starts no groups; without `forwarder`, it rings no phones
+ * @param {Addresses} addresses without `relays`, the browser peer cannot create groups; without `forwarder`, it cannot send push
+ *   notifications
  * @param {readonly string[] | null} stunServers for the browser peer; null leaves it without WebRTC
  */
 export async function buildSite(

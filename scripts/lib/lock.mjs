@@ -80,7 +80,7 @@ async function openSocket() {
 /**
  * @param {string} folder
  * @param {Holder} self
- * @returns {Promise<number | null>} the turn of this run, or null: not yet
+ * @returns {Promise<number | null>} the number of the lock file that this process created; null if it did not get the lock
  */
 async function tryTake(folder, self) {
   const last = lastOf(turnsIn(folder));

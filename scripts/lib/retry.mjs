@@ -1,15 +1,15 @@
 /**
- * The one retry of the test suite: a window test that has failed in CI runs once more, with the machine to itself. Its
- * whole file does, because the tests of a file may continue from each other.
+ * The test suite's only retry: a UI test that has failed in CI runs once more, with nothing else running. Its whole file is rerun,
+ * because a test may depend on the earlier ones in its file.
  */
 import { basename } from 'node:path';
 import { say } from './terminal.mjs';
 
 /** @typedef {import('./report.mjs').Outcome} Outcome */
 
-/** These check the guarantees and the threat model in windows. What fails there once in a hundred runs is a bug. */
+/** These UI tests check the guarantees and the threat model, so even one failure in a hundred runs is a bug. */
 export const NEVER_RETRIED = ['first-use.test.ts', 'journey.long.test.ts', 'security.test.ts'];
-/** More failed files than this are not chance. */
+/** If more files than this fail, the cause is not flakiness, and none is retried. */
 const FILES_MAX = 4;
 
 /**

@@ -1,4 +1,4 @@
-/** A static web server on loopback, which sends no more headers than a plain host of pages does. */
+/** A static web server on loopback. It sends only the headers that a plain static host would. */
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';

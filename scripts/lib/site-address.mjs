@@ -22,7 +22,7 @@ export function siteAddress(said = process.env['LOCKSTEP_SITE']) {
 export function forwarderAddress(said = process.env['LOCKSTEP_FORWARDER']) {
   if (!said) return null;
   const href = URL.canParse(said) ? new URL(said).href : '';
-  // Only what a content security policy can name.
+  // Accept only URLs that can be written as a source in a content security policy.
   if (!/^https:\/\/[a-z\d.-]+(?::\d+)?\/[\w./~%-]*$/.test(href)) {
     throw new Complaint(
       `LOCKSTEP_FORWARDER is an address like https://lockstep-forwarder.NAME.workers.dev, not ${said}`,

@@ -64,7 +64,7 @@ function sumOf(a, b) {
 }
 
 /**
- * The outcome of programs that are no Vitest files.
+ * Builds the outcome of a tier that runs other programs than Vitest.
  * @param {number} passed @param {readonly string[]} failed @param {number} code @returns {Outcome}
  */
 function outcomeFrom(passed, failed, code) {

@@ -79,7 +79,10 @@ export function serverCanBeBuilt() {
   return packagesOfServer.every(isThere) && existsSync(projectNode);
 }
 
-/** Installs them. If no packages are installed yet, it installs only that subset, in the locked versions. */
+/**
+ * Installs the packages needed to build the headless peer. If no packages are installed yet, it installs only those, in the locked
+ * versions.
+ */
 export async function installForServer() {
   if (existsSync(nodeModules)) return installDependencies();
   const folder = join(root, 'release', 'packages');

@@ -1,7 +1,7 @@
 /**
- * Which Electron `npm start`, the tests and packaging use, in this order: the folder named by
- * ELECTRON_OVERRIDE_DIST_PATH, the pinned official runtime, the stand-in where the official one
- * cannot be downloaded. Choosing never downloads; `installOfficialElectron` does.
+ * Chooses the Electron for `npm start`, the tests and packaging. In order of preference: the folder named by
+ * ELECTRON_OVERRIDE_DIST_PATH, the pinned official runtime, and an older stand-in from npm if the official one cannot be
+ * downloaded. Choosing never downloads; `installOfficialElectron` does.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -79,7 +79,7 @@ function versionIn(dist) {
   }
 }
 
-/** Installs the official runtime. False if that cannot be downloaded, and the stand-in has to do. */
+/** Installs the official runtime. Returns false if it cannot be downloaded, in which case the stand-in is needed. */
 export async function installOfficialElectron() {
   const reason = await downloadOfficial();
   if (reason === null) return true;

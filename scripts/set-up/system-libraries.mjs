@@ -73,7 +73,7 @@ export function missingDesktop() {
   return names;
 }
 
-/** What the long tests need for routers, and for a second browser. @returns {readonly (readonly string[])[]} */
+/** The missing packages for the long tests' simulated routers and for Firefox. @returns {readonly (readonly string[])[]} */
 export function missingInternet() {
   if (process.platform !== 'linux') return [];
   const names = [];
@@ -130,7 +130,7 @@ export async function installSystemPackages(reason, wanted) {
         `  sudo apt-get update && sudo apt-get install -y ${newest.join(' ')}`,
     );
   }
-  // Steps of the set-up run side by side, and two runs of apt-get cannot.
+  // Set-up steps run concurrently, but only one apt-get can run at a time.
   await withLock('apt', () =>
     step(`Installing system packages to ${reason}: ${newest.join(' ')}`, async () => {
       await apt(['update']);

@@ -1,4 +1,7 @@
-/** Cloudflare's runtime, in which the long suite runs the forwarder. It is large, so it lives in the user's cache. */
+/**
+ * Installs workerd, the Cloudflare Workers runtime, in which the long test suite runs the push forwarder. It is large, so it is
+ * kept in the per-user cache.
+ */
 import { existsSync } from 'node:fs';
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -6,13 +9,13 @@ import { cacheFolder, isWindows } from '../lib/paths.mjs';
 import { runNpm, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
 
-/** That of the wrangler in scripts/lib/build-forwarder.mjs. */
+/** The workerd version used by the wrangler that scripts/lib/build-forwarder.mjs names. */
 const version = '1.20261208.1';
 const program = isWindows ? 'workerd.exe' : 'workerd';
-/** As the packages of the binaries are named. */
+/** The platform, spelled as in the names of workerd's binary packages. */
 const machine = `${isWindows ? 'windows' : process.platform}-${process.arch.replace('x64', '64')}`;
 
-/** Where it is, or will be; null if there is no build for this machine. */
+/** The path of the executable, installed or not; null if workerd has no build for this platform. */
 export function workerdExecutable() {
   if (!/^(?:(?:linux|darwin)-(?:arm)?64|windows-64)$/.test(machine)) return null;
   return join(cacheFolder(), `workerd-${version}`, program);

@@ -48,7 +48,7 @@ function forms(count: number, one: string, several: string): string {
   return count === 1 ? one : several;
 }
 
-/** Exactly half of the voters is a quorum if it includes the highest voter. */
+/** Explains why these voters are a quorum. Exactly half of them is enough if it includes the voter with the highest id. */
 function quorum(there: number, voters: number): string {
   const why = there * 2 === voters ? 'die Hälfte mit der höchsten Nummer' : 'mehr als die Hälfte';
   return `${there} von ${voters} sind ${why}, also ein Quorum`;

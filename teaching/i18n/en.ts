@@ -43,7 +43,7 @@ function numbers(which: readonly NumberedMessage[]): string {
   return and(which.map(({ seq }) => `#${seq}`));
 }
 
-/** Exactly half of the voters is a quorum if it includes the highest voter. */
+/** Explains why these voters are a quorum. Exactly half of them is enough if it includes the voter with the highest id. */
 function quorum(there: number, voters: number): string {
   const why = there * 2 === voters ? 'half with the highest' : 'more than half';
   return `${there} of ${voters} is ${why}, a quorum`;

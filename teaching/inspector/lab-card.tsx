@@ -1,4 +1,4 @@
-/** The lab's card: an introduction, adding peers, and the scenarios that it can play. */
+/** The control card of the lab, a local group of real peers to experiment on: an introduction, adding peers, and scenarios to play. */
 import '../playground/lesson-card.css';
 import './lab-card.css';
 import { texts } from '../i18n/index.ts';

@@ -13,7 +13,7 @@ export function PeerMessageForm(props: {
   const { canSend, draft, name, onSay } = props;
   const form = useRef<HTMLFormElement>(null);
   const input = useRef<HTMLInputElement>(null);
-  // On mount only: the page re-renders on each event, and typing would replace a renewed selection.
+  // Select the text on mount only. The page re-renders on each event, and selecting again would make the next key overwrite the draft.
   useLayoutEffect(() => {
     input.current?.focus();
     input.current?.select();
@@ -48,7 +48,7 @@ export function PeerMessageForm(props: {
         type="submit"
         className="button button-primary"
         disabled={!canSend}
-        // Safari gives a pressed button no focus: the form would close before the click.
+        // Safari does not focus a button on press, so the form would lose the focus and close before the click.
         onMouseDown={(event) => event.preventDefault()}
       >
         {texts.send}

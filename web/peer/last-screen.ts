@@ -2,14 +2,14 @@
  * A cache of what the renderer needs for its first frame, in one OPFS file. The page draws it while the worker starts.
  * It is in OPFS, like the log, because IndexedDB keeps overwritten values on disk.
  *
- * One JSON value per line: the header, then a snapshot for each of its groups. An opening parses only the one that it shows.
+ * One JSON value per line: the header, then a snapshot for each of its groups. At startup only the one to be shown is parsed.
  */
 import { bytesOfHex, hexOf } from '../../main/peer/bytes.ts';
 import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract.ts';
 
 export const LAST_SCREEN_FILE = 'last-screen';
 
-/** Groups that would make the file longer are left out; characters. */
+/** Maximum length of the file, in characters. Groups that don't fit are left out. */
 const LENGTH_MAX = 1_000_000;
 
 /** The part of `AppView` that is cached. The other fields describe operations in progress, and may contain invites. */
@@ -24,7 +24,7 @@ interface Header {
   /** The build that wrote the file. Other builds ignore the file, so its format needs no compatibility. */
   readonly build: string;
   readonly app: LastApp;
-  /** The group of each following line. An opening without a tapped notification shows the first. */
+  /** The group of each following line. The first is shown at startup, unless a tapped notification names another. */
   readonly refs: readonly GroupRef[];
 }
 

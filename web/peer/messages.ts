@@ -6,13 +6,13 @@ import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
 import type { NotificationNews, PushTargetMessage } from './push-messages.ts';
 
-/** The memberships that a tab of an earlier release has put into the Home Screen icon's address. `until`: milliseconds since 1970. */
+/** Group memberships that a Safari tab of an earlier release encoded into the Home Screen icon's URL. `until`: milliseconds since 1970. */
 export interface OfferedParcel {
   readonly parcel: string;
   readonly until: number;
 }
 
-/** What only the page knows of the browser. */
+/** Facts about the browser and the site that only the page knows, and passes to the worker. */
 export interface PageFacts {
   /** Changes with the code of the worker. */
   readonly build: string;
@@ -37,7 +37,7 @@ export interface PageFacts {
   readonly relays: readonly string[];
   /** The same for file servers. */
   readonly fileServers: readonly string[];
-  /** The URL of the push forwarder: a setting of the site's build. Without one, only computers ring phones. */
+  /** The URL of the push forwarder: a setting of the site's build. Without one, only computers can send push notifications to phones. */
   readonly forwarder: string | null;
   /** The site that this page is part of, for invite links; null if a member serves it. */
   readonly site: string | null;
@@ -79,7 +79,7 @@ export type TabObstacle =
 export type WorkerMessage =
   | NotificationNews
   | { readonly kind: 'started'; readonly retention: Retention }
-  /** An earlier release has handed this storage's groups over, so it runs no peer. */
+  /** An earlier release moved this storage's groups to the Home Screen app, so this tab runs no peer. */
   | { readonly kind: 'retired' }
   | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }
   | { readonly kind: 'webrtc'; readonly command: HostCommand }

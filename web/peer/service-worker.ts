@@ -1,7 +1,7 @@
 /**
- * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is
- * installed beside it, and waits until the user takes the update or all tabs have closed. It touches none of the user's
- * data. It also shows pushes and receives shares.
+ * Serves the page from the cache of one build, so that it opens offline and never mixes two builds. A new build is installed
+ * beside it, and waits until the user accepts the update or all tabs have closed. The service worker touches none of the user's
+ * data. It also shows push notifications and receives content shared by other apps.
  */
 import { storeShare } from './share-target.ts';
 
@@ -24,12 +24,12 @@ async function install(): Promise<void> {
   const cache = await caches.open(CACHE);
   await cache.addAll(BUILD.first);
   await cache.put(scope, page);
-  // An update may wait for activation until the server has dropped its files, so cache them all now. At the first installation the
-  // page requests that later.
+  // By the time an update is activated, the server may no longer have its files, so cache them all now. On the first
+  // installation the page requests this later.
   if (self.registration.active !== null) await complete();
 }
 
-/** Caches the files that load on demand, since the next release removes them from the server. One failure spares the others. */
+/** Caches the files that load on demand, since the next release removes them from the server. A failed download does not stop the rest. */
 async function complete(): Promise<void> {
   const cache = await caches.open(CACHE);
   const keep = async (url: string): Promise<void> => {
@@ -54,7 +54,7 @@ async function serve(url: string): Promise<Response> {
   const cached = await cache.match(url, { ignoreVary: true });
   if (cached !== undefined) return cached;
   const response = await fetch(url);
-  // There has been a release, which the page is about to offer.
+  // A 404 means that a new build was released: check for the update, which the page then offers.
   if (response.status === 404) void self.registration.update().catch(() => undefined);
   // With a full quota the file is still served.
   if (response.ok && url !== scope) void cache.put(url, response.clone()).catch(() => undefined);

@@ -1,6 +1,6 @@
 /**
- * What another app shares with the installed page arrives as a POST (`share_target` in manifest.json). The service worker keeps
- * the form, and the page takes it. Any site can post one, so it is only ever an offer to the user.
+ * Content that another app shares with the installed page arrives as a POST (`share_target` in manifest.json). The service worker
+ * stores the form data, and the page picks it up. Any site can send such a POST, so the content is only ever offered to the user.
  */
 
 /** The cache's name and its one key. The service worker deletes only the caches of builds. */
@@ -11,7 +11,7 @@ export interface Share {
   readonly files: readonly File[];
 }
 
-/** Replaces a share that no page has taken, and leads to the page. */
+/** Stores the shared content, replacing any that was not picked up, and redirects to the page. */
 export async function storeShare(request: Request): Promise<Response> {
   const keep = async (form: FormData): Promise<void> =>
     (await caches.open(SHARE)).put(SHARE, new Response(form));
@@ -20,7 +20,7 @@ export async function storeShare(request: Request): Promise<Response> {
     .then(keep)
     // Malformed, or too large for the storage: the page says that nothing has arrived.
     .catch(() => keep(new FormData()))
-    // The page reports a storage that takes nothing at all.
+    // If even that cannot be stored, the page reports the broken storage.
     .catch(() => undefined);
   return Response.redirect(request.url, 303);
 }

@@ -14,7 +14,7 @@ export function ArchiveDialogs(props: {
   const [openedIn] = useState(group);
   if (dialog.kind === 'archive')
     return <ArchiveDialog message={dialog.message} onClose={onClose} />;
-  // A notification can select another group, which must not get a chat that was chosen for this one.
+  // Clicking a notification can select another group, and the file must not be imported into that one.
   const file = group === openedIn ? dialog.file : undefined;
   return <ImportDialog key={group} file={file} onClose={onClose} />;
 }

@@ -55,7 +55,7 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
   );
 });
 
-/** No other markup: `*` means something else in WhatsApp, and `#12` is no message of this group. */
+/** Renders links but no other markup: `*` means something else in WhatsApp, and `#12` does not refer to a message of this group. */
 function withLinks(run: string, search: ParsedSearch | undefined): ReactNode {
   return linkify(run).map((node, key) =>
     typeof node === 'string' ? (

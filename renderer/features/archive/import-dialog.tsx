@@ -1,4 +1,4 @@
-/** Imports another messenger's export: choose the file, for an account the chat, and confirm a preview. */
+/** Imports another messenger's export: the user chooses the file, picks a chat if it holds a whole account, and confirms a preview. */
 import { type ReactNode, useCallback, useRef, useState } from 'react';
 import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive/archive.ts';
 import { readExport } from '../../../shared/archive/read-export.ts';

@@ -99,7 +99,7 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
   );
 }
 
-/** Without the mailbox everything needs a connection, so there is nothing to point out. */
+/** Says that a file is too large for the mailbox. Hidden in groups without one, where every file needs a live connection anyway. */
 function TooLargeNote() {
   const { host } = useCapabilities();
   if (!useChat(({ status }) => usesMailbox(status))) return null;

@@ -1,6 +1,6 @@
 /**
- * Asks where a share from another app goes. It sends nothing: a text and files go into the chosen group's draft, and an
- * exported chat into the import's preview.
+ * Asks which group should get content shared from another app. It sends nothing: text and files go into that group's draft, and an
+ * exported chat opens in the import preview.
  */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -12,7 +12,7 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import './share-dialog.css';
 
-/** WhatsApp may share the chat's media beside its text. */
+/** Identifies the chat export among the shared files: WhatsApp may share the chat's media along with it. */
 const EXPORT_NAME = /\.(?:txt|zip|json)$/i;
 
 interface Props {

@@ -67,7 +67,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
   if (row.kind === 'gap') return <GapLine />;
   const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
-  // Only a message above can make this one out of order: a greeting is always older than the row of its author's admission.
+  // Only a message above can make this one out of order. A message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'gap' && beginsDay;
   const hasRun = protocol && row.protocol !== null;

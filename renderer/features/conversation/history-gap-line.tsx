@@ -1,4 +1,7 @@
-/** The line above the first detached message: it says why earlier messages are missing. */
+/**
+ * The line that says why earlier messages are missing. It is shown above the first detached message, that is, one which is kept
+ * outside the log until its author's earlier records arrive.
+ */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';
@@ -8,7 +11,7 @@ import { lastSeenAt, peopleOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import './history-gap-line.css';
 
-/** A member may still have Lockstep open for this long after a sign of life by mail, milliseconds. */
+/** A member may still have Lockstep open for this long after their last activity in the mailbox, milliseconds. */
 const STILL_OPEN_MS = 10 * 60_000;
 
 /** How much of the history is loaded, from 0 to 1; null if it is not on its way. */

@@ -33,7 +33,10 @@ export function OfferDialog(props: OfferProps & { readonly onClose: () => void }
   );
 }
 
-/** Offers to retire offline devices of the newest one's kind: a browser whose storage was erased returns as a new device. */
+/**
+ * Offers to retire offline devices of the same kind as the newly linked one: a browser whose storage was erased returns as a new
+ * device.
+ */
 function Predecessors({
   list,
   onRetire,
@@ -75,7 +78,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
         </>
       );
     case 'asking': {
-      // Not a primary button: the dialog opens by itself, and would take an Enter that was meant for a message.
+      // Not a primary button: the dialog opens by itself, so the button would catch an Enter that was meant to send a message.
       const { number } = offer;
       return (
         <>

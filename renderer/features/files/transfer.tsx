@@ -67,7 +67,7 @@ function useWaitNote({ mail }: FileState): string {
 
 export function SaveButton({ isTabbable, message }: AttachmentProps) {
   const { saveFileOf } = useActions();
-  // In a bubble, the file's name needs the room.
+  // In touch mode the button is only an icon, to leave room for the file name in the message bubble.
   const isIcon = useIsTouch();
   return (
     <button

@@ -1,9 +1,9 @@
-/** Tracks whether an `<img>` can be painted, so that its stand-in stays until then. */
+/** Tracks whether an `<img>` can be painted, so that its placeholder stays until then. */
 import { type SyntheticEvent, useState } from 'react';
 
 /**
- * `load` fires before the pixels are decoded, and the element is blank until they are, so this waits for `decode()`. With `isBacked`
- * the stand-in stays behind the picture anyway, and that full-size decoding is skipped.
+ * `load` fires before the pixels are decoded, and the element is blank until they are, so this waits for `decode()`. With
+ * `isBacked` the placeholder stays behind the picture anyway, and that full-size decoding is skipped.
  */
 export function useDrawn(url: string | undefined, isBacked = false) {
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');

@@ -17,7 +17,7 @@ export const STYLES = [
   { style: 'list', Icon: List, chord: 'Mod+Shift+L' },
 ] as const;
 
-/** Applies the style of a key press to the input. False if the keys mean none. */
+/** Applies the style for a formatting shortcut to the input. False if the key press is not such a shortcut. */
 export function takeFormatKey(event: KeyboardEvent, field: HTMLTextAreaElement): boolean {
   const pressed = platformChordOf(event);
   const found = STYLES.find(({ chord }) => chord === pressed);

@@ -1,4 +1,4 @@
-/** The line below the composer while the user writes: how to format, or who would see a spoiler uncovered. */
+/** The line below the composer while the user types: formatting help, or a warning that some members' apps cannot hide a spoiler. */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasSpoiler } from '../../../shared/markup/spoilers.ts';

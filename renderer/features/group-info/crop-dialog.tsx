@@ -1,4 +1,4 @@
-/** Lets the user choose the square of a photo that becomes a picture. Only its pixels leave the canvas, so no metadata does. */
+/** Lets the user crop a photo to a square for an avatar. The result is encoded from a canvas, so it carries no metadata. */
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -190,7 +190,7 @@ function ShareableInvite(props: {
   );
 }
 
-/** Names the members of whom one must be online for the link to work. Any of them can create another link. */
+/** Names the members who host the invite: one of them must be online for the link to work. Any of them can create another link. */
 function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
   const status = useChat((state) => state.status);
   const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));

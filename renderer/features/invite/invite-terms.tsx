@@ -19,7 +19,7 @@ export function describeTerms({ until, uses }: InviteTerms, now: number) {
   };
 }
 
-/** Shows the room that is left. Changing the terms creates a new invite; links already shared keep their terms. */
+/** Shows the remaining uses and the expiry. Changing either creates a new invite; links already shared keep their terms. */
 export function TermsLine(props: {
   readonly invite: InviteView;
   readonly onChange: (terms: InviteTerms) => Promise<void>;

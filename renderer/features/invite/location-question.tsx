@@ -16,13 +16,13 @@ const PLACES = [
 export function LocationQuestion(props: {
   readonly answer: InviteReach | null;
   readonly isBusy: boolean;
-  /** “Somewhere else” switches the mailbox on, or has done so. */
+  /** Choosing “Somewhere else” will switch the mailbox on, or the mailbox is already on. */
   readonly hasMailbox: boolean;
   readonly onAnswer: (answer: InviteReach) => void;
 }) {
   const { answer, isBusy, onAnswer } = props;
   const explained = useChat(explainMailbox);
-  // With a stored answer the hints were not shown, so another answer brings its own.
+  // If the dialog opened with a stored answer, the user has seen no hints, so changing the answer shows the hint for the new one.
   const [stored] = useState(answer);
   const hintFor = (place: InviteReach): string =>
     place === 'elsewhere' && props.hasMailbox

@@ -1,6 +1,6 @@
 /**
- * The invite dialog of a browser. A browser accepts no connections, so there is no location to choose: the invitation
- * is the address of the site's invitation page, or of this page, with the invite in its fragment.
+ * The invite dialog of the browser peer. A browser accepts no inbound connections, so it does not ask where the invitees are. It
+ * shares the URL of the site's invitation page, or of this page, with the invite in the fragment.
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
@@ -25,7 +25,7 @@ export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) 
   );
 }
 
-/** On the site a browser is reached only through the mailbox, so the first invitation switches it on. */
+/** A browser peer on the static site is reachable only through the mailbox, so creating the first invite switches the mailbox on. */
 function MailboxFirst() {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const explained = useChat(explainMailbox);
@@ -59,13 +59,13 @@ function Invitations() {
   );
 }
 
-/** On the site the link is the address of the invitation page already. */
+/** The URL to share. On the static site the invite link already is the URL of the invitation page. */
 function urlOf(link: string): string {
   return isSiteLink(link) ? link : `${location.origin}${location.pathname}#${link}`;
 }
 
 function ShareButton({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
-  // Plain http has no share sheet.
+  // The Web Share API is unavailable on plain http.
   const canShare = 'share' in navigator;
   const { Icon, isCopied, share } = useShare(canShare);
 

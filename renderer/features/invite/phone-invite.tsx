@@ -1,4 +1,7 @@
-/** How a phone uses an invite: a QR code for the page of this app or for the site, with the invite in the URL's fragment. */
+/**
+ * QR codes for inviting a phone. Each holds the URL of the browser peer, served by this app or by the static site, with the invite
+ * in the fragment.
+ */
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
@@ -10,7 +13,7 @@ import { QrCode } from '../../ui/qr-code.tsx';
 import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
 
-/** For phones in this network. */
+/** The QR code for phones on the same LAN. */
 export function PageCode({ link }: { readonly link: string }) {
   const listens = useChat((state) => state.app.capabilities.listens);
   return listens && addressScopeOf(seedsIn(link)) !== 'computer' ? (
@@ -18,18 +21,21 @@ export function PageCode({ link }: { readonly link: string }) {
   ) : null;
 }
 
-/** Mounting this component starts the page server. */
+/** Mounting this component starts the web server that serves the browser peer. */
 function ServedCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const [page, setPage] = useState<Result<string, PeerError> | null>(null);
-  // The link changes with this computer's address, and so does the page's.
+  // `link` changes whenever this computer's address does, and the URL of the served page then changes too.
   useEffect(() => void servePage().then(setPage), [servePage, link]);
   if (page === null) return null;
   if (!page.ok) return <p className="dialog-note">{page.error.message}</p>;
   return <PhoneCode url={`${page.value}#${link}`} warning={t.phones.trust} />;
 }
 
-/** For phones elsewhere, which need a site and the mailbox. Without either it says so, and offers what works. */
+/**
+ * The QR code for phones outside the LAN, which need the static site and the mailbox. If either is missing, it says so and offers
+ * alternatives.
+ */
 export function SiteCode({ link, onHere }: { readonly link: string; readonly onHere: () => void }) {
   const [isEntering, setEntering] = useState(false);
   const hasSite = isSiteLink(link);

@@ -1,4 +1,4 @@
-/** Tells the inviter who could not join with an own invite, and makes a new one for them. */
+/** Tells the user who failed to join because the user's invite was expired or used up, and offers to create a new invite. */
 import { UserX } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -19,7 +19,7 @@ export function hasTurnedAway(state: ChatState): boolean {
   return stillOutside(state).length > 0;
 }
 
-/** Leaves out those who have got in with another invite since. */
+/** The people who were turned away, except those who have since joined with another invite. */
 function stillOutside({ app, status }: Pick<ChatState, 'app' | 'status'>): readonly TurnedAway[] {
   if (status === null || !canSendToGroup(status)) return [];
   const turnedAway = selectedGroup(app)?.turnedAway ?? [];
@@ -46,7 +46,8 @@ function Notice() {
   async function makeRoom(): Promise<void> {
     setStep('making');
     const made = await makeInvite(defaultInviteTerms());
-    // A browser's dialog completes the link, and may copy only right after a tap.
+    // In a browser, leave the copying to the invite dialog: it builds the full URL, and a browser may write to the clipboard
+    // only right after a tap.
     const link = made.ok && app.capabilities.listens ? made.value.link : null;
     const text = link === null ? null : invitationWith(link, app.download ?? null);
     const isCopied = text !== null && (await copyText({ text }));

@@ -36,7 +36,7 @@ export function useInviteLocation(self: PeerProfile) {
   return {
     /** Null until the user has answered. */
     reach,
-    /** “Somewhere else” switches the mailbox on, or has done so. */
+    /** Choosing “Somewhere else” will switch the mailbox on, or the mailbox is already on. */
     hasMailbox: isMailboxOn || (switchesMailboxOn && (reach === null || isBusy)),
     /** The attempt to switch the mailbox on. If it fails, the invite works without it. */
     mailbox,

@@ -1,13 +1,13 @@
 /**
- * The open invites of the selected group, and the one to share: the one that the dialog has made, or else the user's newest
- * with at least the default limit. If there is none, it is created.
+ * The open invites of the selected group, and the one to share. That is the invite created in this dialog, or else the user's
+ * newest one with at least the default use limit. If there is none, one is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 
-/** Default use limit, which has room for a class, and lifetime (milliseconds) of an invite. */
+/** An invite's default use limit, enough for a school class, and its default lifetime in milliseconds. */
 const DEFAULT_USES = 50;
 const DEFAULT_LIFETIME_MS = 7 * DAY_MS;
 
@@ -46,8 +46,8 @@ export function useInvites() {
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
   /**
-   * An invite created in this dialog and not copied yet. Narrower terms revoke it. Wider ones don't, since its QR code may
-   * have been scanned.
+   * An invite created in this dialog and not copied yet. It is revoked if the user tightens the use limit or expiry. It stays
+   * valid if the user relaxes them, since its QR code may have been scanned.
    */
   const unsent = useRef<InviteView | null>(null);
 
@@ -60,7 +60,7 @@ export function useInvites() {
       if (made.ok) {
         const before = unsent.current;
         unsent.current = made.value;
-        // In this order the dialog always has an invite to show, and the terms keep the focus.
+        // Load the new invite before revoking the old one, so that the dialog always shows an invite and its selects keep the focus.
         await load();
         setMadeKey(made.value.key);
         if (before !== null && isNarrower(terms, before)) {

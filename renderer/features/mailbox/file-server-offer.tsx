@@ -17,7 +17,7 @@ function isUndecided({ app, status }: ChatState): boolean {
 export function FileServerOffer() {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { isBusy, problem, run } = useMailboxCommand();
-  // Switching the mailbox on picks file servers in the background. If none passes, the offer comes at the next visit.
+  // Switching the mailbox on probes and picks file servers in the background. If none works, this offer waits until the next visit.
   const isOff = useChat(canSwitchMailboxOn);
   const [wasOff, setWasOff] = useState(false);
   if (isOff && !wasOff) setWasOff(true);

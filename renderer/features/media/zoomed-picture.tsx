@@ -71,7 +71,7 @@ function ZoomButtons(
   },
 ) {
   const { isLargest, isZoomed, press, scale } = props;
-  // A photo that fills a phone's screen is at a tenth of its size, which reads like a stalled download.
+  // Touch mode hides the zoom percentage: a photo that fills a phone's screen is at about 10%, which looks like a stalled download.
   const isTouch = useIsTouch();
   return (
     <div className="zoom-buttons">

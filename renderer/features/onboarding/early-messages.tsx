@@ -1,4 +1,4 @@
-/** Messages that a joining user writes before admission. They are sent as greetings in a join request, or queued. */
+/** Messages that a joining user writes before admission. They either travel inside the join request, as “greetings”, or are queued. */
 import { Fragment, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
@@ -25,12 +25,12 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
   return selectedGroup(app)?.early;
 }
 
-/** The user's early messages; in a direct chat, below the first texts of the other person. */
+/** The messages that the user has written before admission. In a direct chat they follow the other person's opening messages. */
 export function EarlyMessages() {
   const { deleteEarlyMessage } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
-  // No request by mail is under way.
+  // No join request is on its way through the mailbox.
   const isStalled = useChat(
     ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
   );
@@ -72,7 +72,7 @@ export function EarlyMessages() {
   );
 }
 
-/** The greetings leave the card at the admission, a moment before the conversation shows them. */
+/** On admission the greetings vanish from the `GroupCard` a moment before the conversation shows them, so this keeps the last ones. */
 function useEarlyMessages(): readonly EarlyMessage[] {
   const messages = useChat(selectEarlyMessages);
   const [last, setLast] = useState(messages);
@@ -97,7 +97,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const isTouch = useIsTouch();
   const placeholder = isTouch ? t.composer.field : placeholderIn(group);
   useEffect(() => {
-    // The keyboard would cover what the screen says about joining.
+    // Don't autofocus in touch mode: the on-screen keyboard would cover the join status.
     if (isTouch) return;
     field.current?.focus();
     field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);

@@ -1,4 +1,4 @@
-/** Renders an early message like a sent one. */
+/** Renders a message written before admission to the group, so that it looks like a sent one. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -18,9 +18,9 @@ import { Bubble } from '../touch/message-touch.tsx';
 export interface EarlyRowProps {
   readonly face: ChatFace;
   readonly text: string;
-  /** Absent for a queued text, which gets its time when it is sent. */
+  /** Absent for a queued message, which gets its timestamp when it is sent. */
   readonly sentAt?: number;
-  /** Null for the other person's text. */
+  /** Null for a message from the other person in a direct chat. */
   readonly tick: 'sending' | 'sent' | null;
   readonly onDelete?: () => void;
 }

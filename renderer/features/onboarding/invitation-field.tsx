@@ -69,8 +69,8 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
 }
 
 /**
- * A page that comes from an address in the local network works only there, whatever its invite offers. If the link leads to a
- * site and names a mailbox, the user can join there instead.
+ * Warns that a browser peer loaded from a LAN address works only on that LAN, whatever the invite supports. If the link points to
+ * the static site and the invite uses the mailbox, it offers to join there instead.
  */
 export function LocalPageHint(props: {
   readonly link: string;
@@ -100,7 +100,7 @@ export function LocalPageHint(props: {
 }
 
 function Found({ hasName, invite }: { readonly invite: InvitePreview; readonly hasName: boolean }) {
-  // On a phone the field and the button are all that is on the screen.
+  // Touch mode omits the instructions: the field and the button are the only things on a phone's screen.
   const isTouch = useIsTouch();
   const whatToDo = !isTouch && (hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin);
   const known = useChat((state) => state.app.groups.find(({ ref }) => ref === invite.known));

@@ -87,7 +87,7 @@ function inviterIn({ invited }: JoiningPhase): string {
 
 function CancelButton({ className }: { readonly className: string }) {
   const { cancelJoin } = useActions();
-  // Greetings come first, and cancelling cannot take them back.
+  // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
   const deletesAll = useChat((state) => selectEarlyMessages(state)?.[0]?.kind === 'queued');
   return (
     <button type="button" className={className} onClick={() => void cancelJoin()}>
@@ -97,7 +97,7 @@ function CancelButton({ className }: { readonly className: string }) {
 }
 
 /**
- * Whether the request goes by mail, or the only obstacle is that no member is online. With a LAN or loopback
+ * Whether the join request goes through the mailbox, or the only obstacle is that no member is online. With a LAN or loopback
  * address, the address itself may be the cause.
  */
 function lacksOnlyMember(phase: JoiningPhase): boolean {
@@ -107,7 +107,10 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
   );
 }
 
-/** The request goes by mail, so the user has nothing to do: one line below the messages says what happens next. */
+/**
+ * One line below the messages that says what happens next. Shown when the join request goes through the mailbox, so the user has
+ * nothing to do.
+ */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const { next, posting } = t.mailbox.joining;
   const hasOthers = phase.invited?.people !== undefined;
@@ -118,7 +121,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-/** The header's button for what few users need while their request goes by mail. */
+/** The header's details button, with rarely needed information and actions for a join request that goes through the mailbox. */
 function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
   const [isOpen, setOpen] = useState(false);
   const { comeBack, tell, toSend } = t.mailbox.joining;

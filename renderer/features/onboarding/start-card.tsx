@@ -209,7 +209,7 @@ function OtherModes(props: {
   const { openDialog, openLab } = useActions();
   const { inspects, listens, startsGroups } = useCapabilities();
   const isPossible = { invite: true, start: startsGroups, address: listens };
-  // A card with an invitation offers neither an address nor the lab.
+  // With a prefilled invite, the card links neither to joining by address nor to the lab.
   const isInvited = props.onAnother !== null;
   const isShown = (other: StartMode): boolean =>
     isPossible[other] &&

@@ -1,4 +1,4 @@
-/** The admins' switch that allows or forbids members in browsers. */
+/** The admins' switch for whether members may take part from a browser. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAdmin } from '../../store/selectors.ts';

@@ -25,7 +25,7 @@ import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 
-/** States in which other members are offline for longer than the initial connect. */
+/** Health states in which the other members really are offline, and not just still connecting after startup. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
 
 /** Minimum number of members for showing the search field. */
@@ -40,7 +40,7 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   }
   // A removed member receives no presence from the others.
   if (health.kind === 'removed') return <SituationBox health={health} />;
-  // In an ordinary state the detail names the leader, which a phone leaves out.
+  // In a healthy state the detail only names the leader, which touch mode omits.
   const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>
@@ -240,7 +240,7 @@ function PersonHints({ person }: { readonly person: Person }) {
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isOnline ? t.status.online : lastSeen;
-  // A phone's line is short of room, and the status panel names the ids that matter.
+  // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
   const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;

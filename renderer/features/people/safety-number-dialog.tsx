@@ -25,7 +25,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
       <p>{t.comparing.body}</p>
       <ol className="safety-number mono" aria-label={t.comparing.digits}>
         {safetyNumber.digits.map((digits, at) => (
-          // Two groups of digits may be the same.
+          // The key includes the index, since two groups of digits may be equal.
           <li key={`${at} ${digits}`}>{digits}</li>
         ))}
       </ol>

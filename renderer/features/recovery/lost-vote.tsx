@@ -15,7 +15,7 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   const { id, lists, members } = status;
   const retired = members.filter((one) => one.retired === true && selfOf(one) === selfOf(status));
   if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
-  // Assumes that all other voters are back.
+  // Check for a quorum in the best case, with every voter online except the retired devices.
   const peers = lists
     .flat()
     .filter((voter) => !retired.some((one) => one.id === voter))

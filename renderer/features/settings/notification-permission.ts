@@ -1,4 +1,4 @@
-/** Lets a host say that it may not show notifications, whatever the settings choose. */
+/** Context through which the host (a browser) reports that it lacks the permission to show notifications, whatever the app's settings. */
 import { createContext } from 'react';
 
 interface MissingPermission {

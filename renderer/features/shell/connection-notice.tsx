@@ -1,4 +1,4 @@
-/** Says that nothing can be sent: the computer which serves the page, or every server of the mailbox, is out of reach. */
+/** Says that nothing can be sent, because the computer that serves this browser peer, or every mailbox relay, is unreachable. */
 import { WifiOff } from 'lucide-react';
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,7 +11,7 @@ import { Banner } from './banner.tsx';
 /** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
 
-/** Whether this is a page from a member's computer, with no connection to it. */
+/** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
 export function useIsHostGone(): boolean {
   const isCutOff = useChat((chat) => chat.status !== null && isPageCutOff(chat));
   // A member's computer serves the page at `/`. The site serves it from a subfolder, and there it depends on no member's computer.

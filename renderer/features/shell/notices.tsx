@@ -81,7 +81,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
   );
 }
 
-/** Offers to go on alone with data that may be an old copy. */
+/** Warns that the local data may be an old copy, and offers to fork the group and continue alone. */
 function StaleNotice() {
   const { openDialog } = useActions();
   if (!useCapabilities().startsGroups) return null;

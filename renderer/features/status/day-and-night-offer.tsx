@@ -1,4 +1,7 @@
-/** Offers always-on mode to the founder of a group in which phones need a computer to send their pushes. Shown until it is answered. */
+/**
+ * Offers always-on mode to the founder of a group in which phones rely on a computer to send push notifications for them. Shown
+ * until it is answered.
+ */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/reach.ts';

@@ -1,4 +1,4 @@
-/** Says where the touch screens use everyday words only. */
+/** Decides whether the touch UI hides technical terms. */
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 

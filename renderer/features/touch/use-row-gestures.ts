@@ -42,7 +42,7 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
     }: PointerEvent<HTMLElement>): void {
       clearTimeout(gesture.current?.timer);
       gesture.current = null;
-      // A mouse has its right button, and its release may land on another element.
+      // No long press with a mouse: it has a right button instead, and its `pointerup` may fire on another element.
       if (onLongPress === null || pointerType === 'mouse') return;
       if (target instanceof Element && target.closest(DRAGGABLE) !== null) return;
       const timer = window.setTimeout(() => {

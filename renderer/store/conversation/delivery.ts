@@ -1,4 +1,4 @@
-/** How far one of the user's messages has got, from connections, mail and read receipts alike. Pure. */
+/** Derives the delivery state of one of the user's messages from peer connections, the mailbox and read receipts. Pure. */
 import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
@@ -37,7 +37,7 @@ export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
   const state = file === undefined ? undefined : files.get(file.digest);
   if (state === undefined || !canSendToGroup(status)) return ofRecord;
   const ofFile = deliveryOfFile(status, state, reduced !== undefined);
-  // A message has got as far as the slower of its record and its file.
+  // A message with a file has the less advanced of two delivery states: its record's and its file's.
   if (ofFile.kind === 'delivered') return ofRecord;
   return ofFile.kind === 'sent' && ofRecord.kind === 'sending' ? ofRecord : ofFile;
 }
@@ -50,7 +50,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (wasBroadcast(facts, status, row)) return DELIVERED;
-  // The first texts travel with the invitation, so the person who has accepted it has them.
+  // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
   if (selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true)
     return partnerOf(status) === null ? SENT : DELIVERED;
   if (leftFor.some(isOther)) return SENT;

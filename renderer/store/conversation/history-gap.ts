@@ -1,9 +1,12 @@
-/** Detects, from breaks in the authors' `after` chains, whether messages may be missing around the detached ones. Pure. */
+/**
+ * Detects whether messages may be missing around the detached ones, which are kept outside the log until their authors' earlier
+ * records arrive. It looks for breaks in the chain of each record's `after` link to its predecessor. Pure.
+ */
 import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
 
 /**
- * True if a detached record lacks its predecessor. Reduced pictures are the first records that a welcome omits
- * (main/peer/mailbox/welcome.ts), so one break after each picture in a device's chain is expected, and ignored.
+ * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/welcome.ts) omits
+ * the records with reduced pictures first, so one break after each picture in a device's chain is expected, and ignored.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {
   const held = new Set(pending.map(({ id }) => id));

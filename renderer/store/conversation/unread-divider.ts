@@ -14,8 +14,8 @@ export interface DividerChange {
 }
 
 /**
- * Repositions a divider that is anchored to a pending message. Mail arrives in any order, and is numbered in yet another, so the divider goes
- * to the first of the messages that were below it or have just arrived.
+ * Repositions a divider that is anchored to a pending message. Messages arrive from the mailbox in any order, and get their
+ * sequence numbers in yet another, so the divider moves to the first of the messages that were below it or have just arrived.
  */
 export function withDividerPlaced(
   attention: AttentionState,

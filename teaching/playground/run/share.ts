@@ -8,7 +8,7 @@ import type { PlaygroundRun } from './session.ts';
 
 /** Peers that fit on the page. */
 export const PLAYGROUND_PEERS_MAX = 9;
-/** An hour of simulated time is played in about ten seconds. */
+/** The longest run accepted: an hour of simulated time, which takes about ten seconds to simulate. */
 const LONGEST_MS = 3_600_000;
 const FORMAT = 'lockstep-run-1';
 

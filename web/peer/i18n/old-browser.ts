@@ -1,4 +1,7 @@
-/** The texts for a browser that is too old. Apart from the others, since every visitor loads their script. */
+/**
+ * The texts for a browser that is too old. They are separate from the other texts, since every visitor loads the script that holds
+ * them.
+ */
 import { listBrowsers } from '../../../shared/browsers.ts';
 
 export const OLD_BROWSER = {

@@ -51,7 +51,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
       const file = await read(args);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
       download(file);
-      // The browser shows where it went.
+      // No path is returned: the browser's download UI shows where the file was saved.
       return ok(null);
     },
     saveRecoveryFile({ text }) {
@@ -87,7 +87,7 @@ function download(file: File): void {
 
 async function copyText(text: string): Promise<void> {
   if (isSecureContext) return navigator.clipboard.writeText(text);
-  // On plain http the old command is the only way to the clipboard.
+  // On plain http, the deprecated `execCommand('copy')` is the only way to write to the clipboard.
   const fill = (event: ClipboardEvent): void => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();

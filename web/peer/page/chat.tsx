@@ -36,7 +36,7 @@ type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
 /** The storage that a message takes at most, kilobytes. */
 const MESSAGE_KB = 2;
 
-/** Each of `questions` is shown above its group. */
+/** `questions` are the open prompts about loading a very long history; each is shown in its own group. */
 const usePage = create(() => ({ questions: [] as readonly LongHistory[], isUpdateReady: false }));
 
 export function askAboutHistory(question: LongHistory): void {

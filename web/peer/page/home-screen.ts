@@ -1,11 +1,14 @@
-/** An iPhone's Home Screen app has storage of its own. It opens the address that the tab had when its manifest was inserted. */
+/**
+ * Manifest and URL handling for an iPhone's Home Screen app. That app has its own storage, and always opens the URL that the
+ * Safari tab had when the manifest was inserted.
+ */
 import { isIphoneHomeScreenApp } from '../../../renderer/browser-kind.ts';
 import type { OfferedParcel } from '../messages.ts';
 
 const PARCEL = /^#move=(\d*)\.?(.*)$/;
 const USED = 'used-invitation';
 
-/** WebKit reads only a page's first manifest, so index.html has none. One without `start_url` keeps the fragment. */
+/** WebKit reads only a page's first manifest, so index.html has none. A manifest without `start_url` preserves the URL fragment. */
 export function insertManifest({ keepsAddress }: { readonly keepsAddress: boolean }): void {
   const href = keepsAddress ? 'home-screen.webmanifest' : 'manifest.webmanifest';
   document.head.append(Object.assign(document.createElement('link'), { rel: 'manifest', href }));
@@ -25,7 +28,10 @@ export function noteFragmentUsed(): void {
   if (isIphoneHomeScreenApp && location.hash !== '') localStorage.setItem(USED, location.hash);
 }
 
-/** The parcel in the address of an icon that an earlier release has made (worker/hand-over.ts). A tab only removes it. */
+/**
+ * The memberships that an earlier release encoded into the Home Screen icon's URL (worker/hand-over.ts). A Safari tab does not
+ * import them, and only removes them from the URL.
+ */
 export function parcelInAddress(): OfferedParcel | null {
   const [, until, parcel] = PARCEL.exec(location.hash) ?? [];
   if (parcel === undefined) return null;

@@ -36,7 +36,7 @@ export function watchInstallPrompt(): void {
   addEventListener('appinstalled', closeInstallOffer);
 }
 
-/** Opens the browser's own question, or else says what to do. */
+/** Opens the browser's install prompt, or shows instructions if there is none. */
 export function install(): void {
   const { offer } = useInstall.getState();
   if (offer === null) return useInstall.setState({ step: 'explained' });

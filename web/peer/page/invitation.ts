@@ -13,7 +13,7 @@ export function invitationInAddress(): string | null {
   return /lockstep:/i.test(fragment) ? fragment : `lockstep://join?${fragment}`;
 }
 
-/** The name that the user has typed for this invite on the site's invitation page. A URL alone has none. */
+/** The name that the user has typed for this invite on the site's invitation page; null if the URL was opened directly. */
 export function acceptedAs(link: string | null): string | null {
   const invite = findInvite(link ?? '', ok);
   return invite.ok ? takeAccepted(invite.value.ticket) : null;
@@ -43,7 +43,7 @@ export function forgetLinkOfDevice(): void {
   if (linksDevice(location.hash)) forgetInvitation();
 }
 
-/** Takes the secret out of the address, and so out of the browser's history and of a link that the user shares. */
+/** Removes the invite secret from the URL, so that it ends up neither in the browser's history nor in a link that the user shares. */
 export function forgetInvitation(): void {
   noteFragmentUsed();
   history.replaceState(history.state, '', location.pathname + location.search);

@@ -20,7 +20,7 @@ import { lockTab } from './tab-lock.ts';
 import { stunServersOfPage, WebRtcHost } from './webrtc-host.ts';
 import { WorkerClient } from './worker-client.ts';
 
-/** What the user has decided on a screen in place of the chat. The history entry's state carries it across a reload. */
+/** The choices that the user can make on the screens shown instead of the chat. `history.state` carries the choice across a reload. */
 const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type Decision = (typeof DECISIONS)[number];
 

@@ -15,7 +15,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Tells the menus and the settings inside it while the browser may not notify. */
+/** Context provider that tells the menus and the settings when the browser lacks the notification permission. */
 export function NotificationPermission({ children, onAccept }: Props) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();

@@ -96,7 +96,7 @@ export class PageNotifications {
     addEventListener('visibilitychange', () => document.hidden || this.#refreshState());
   }
 
-  /** Call it in a tap's handler: browsers ask only then. */
+  /** Call from a tap handler: browsers prompt for the permission only during a user gesture. */
   async accept(): Promise<void> {
     if ((await Notification.requestPermission()) === 'granted')
       store({ vapid: null, removals: [] });

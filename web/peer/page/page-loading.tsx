@@ -1,4 +1,4 @@
-/** The spinner of index.html, in its place until the chat is there, with the group's name once that is known. */
+/** The loading screen until the chat is ready: the same spinner as in index.html, plus the group's name once that is known. */
 import type { ReactElement } from 'react';
 import './screens.css';
 

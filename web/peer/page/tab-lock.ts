@@ -1,7 +1,7 @@
 /**
- * One tab at a time runs the peers: two writers with one key would contradict each other. Plain http has no Web Locks, so
- * there the tabs ask each other. A frozen tab cannot answer, but it has lost the lease of platform/storage/indexed-db.ts
- * by the time it wakes.
+ * Only one tab at a time runs the peers: two writers with the same key would contradict each other. Plain http has no Web Locks,
+ * so there the tabs coordinate over a BroadcastChannel. A frozen tab cannot answer, but by the time it wakes it has lost its
+ * storage lease (platform/storage/indexed-db.ts).
  */
 
 const NAME = 'lockstep';

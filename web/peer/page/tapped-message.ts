@@ -1,4 +1,7 @@
-/** Shows the group and the message of a tapped notification. A push is faster than the mail, so the message may not be here yet. */
+/**
+ * Opens the group and the message of a tapped notification. A push arrives faster than the message does through the mailbox, so
+ * the message may not be here yet.
+ */
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import type { ChatStore } from '../../../renderer/store/chat-store.ts';
 import { messageById, placeOf } from '../../../renderer/store/conversation/references.ts';
@@ -23,8 +26,8 @@ export function createTapHandler(chat: ChatStore): (target: TapTarget) => void {
 }
 
 /**
- * Keeps the message in view until it is final, since earlier mail moves a pending row. Any input ends that, and so does leaving
- * the conversation, or calling the returned function.
+ * Keeps the message in view until it is final, since earlier messages arriving from the mailbox move a pending row. Stops on any
+ * user input, when the user leaves the conversation, or when the returned function is called.
  */
 function followMessage(
   { actions, store }: ChatStore,

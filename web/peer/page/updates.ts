@@ -1,4 +1,4 @@
-/** Registers the service worker, and finds and takes its updates. */
+/** Registers the service worker, and detects and activates its updates. */
 
 export class PageUpdates {
   #registration: ServiceWorkerRegistration | null = null;

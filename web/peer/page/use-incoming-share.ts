@@ -1,4 +1,4 @@
-/** Offers what another app has shared with the page. */
+/** Opens the share dialog for content that another app has shared with this page (Web Share Target). */
 import { useEffect } from 'react';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { takeShare } from '../share-target.ts';

@@ -29,7 +29,7 @@ export class WebRtcHost {
     this.#execute(command).catch(() => this.#close(command.id));
   }
 
-  /** Call it when the page returns. A connection that has not survived is built anew, never restarted. */
+  /** Call when the page is visible or online again. A broken connection is replaced with a new one, never restarted. */
   closeBroken(): void {
     for (const [id, { connection }] of this.#open)
       if (connection.connectionState === 'disconnected') this.#close(id);

@@ -10,7 +10,7 @@ import { verify } from './ed25519.ts';
 
 /** The most that one call of `getRandomValues` fills. */
 const RANDOM_BYTES_MAX = 65_536;
-/** `randomInt` draws this many values, as Node's does. */
+/** `randomInt` draws from this many possible values (48 bits), as Node's does. */
 const DRAWN = 2 ** 48;
 
 const web = globalThis.crypto;

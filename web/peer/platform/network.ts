@@ -14,7 +14,7 @@ function createTransport(): WebSocketTransport {
   return new WebSocketTransport(server, () => new WebSocket(url));
 }
 
-/** Relayed connections run TLS, which a page can't. It follows the leader through its server's peer instead. */
+/** Relayed connections use TLS, which a browser peer cannot run. It follows the leader through the peer that serves the page instead. */
 const refuseTunnel: OpenTunnel = (carrier) => {
   let isDestroyed = false;
   const destroy = (): void => {

@@ -1,4 +1,4 @@
-/** Push services allow no requests from pages (CORS). */
+/** A browser has no direct push transport: push services reject cross-origin requests (CORS). */
 import type { PushTransport } from '../../../shared/push/transport.ts';
 
 export function pushTransport(): PushTransport | null {

@@ -1,4 +1,4 @@
-/** `Sql` on sqlite-wasm. A database is a node of the file tree, so it moves and goes with its folder. */
+/** `Sql` on sqlite-wasm. A database is a node of the file tree, so it is moved and deleted together with its folder. */
 import type { LogFile, Sql, SqlDatabase } from '../../../main/peer/platform/sql.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import { readingError, storageError } from '../../../main/peer/storage/storage-errors.ts';

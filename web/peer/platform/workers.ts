@@ -38,7 +38,7 @@ export const workers: Workers = {
   },
   startViews() {
     const [requests, replies] = [pipe<ViewRequest>(), pipe<ViewReply>()];
-    // A signature takes milliseconds here, so a long history would keep the worker busy for minutes.
+    // Verify lazily: a signature check takes milliseconds here, so a long history would keep the worker busy for minutes.
     serveViews({ post: replies.post, listen: requests.listen }, { verifiesLazily: true });
     return { post: requests.post, listen: replies.listen, terminate: () => Promise.resolve() };
   },

@@ -140,7 +140,8 @@ export class BrowserHost {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
         records: facts.records,
-        // Others reach a founder only through the mailbox, and at first it has the only copy of the log.
+        // Creating a group needs relays and a persistent log: others reach a browser founder only through the mailbox, and at
+        // first the founder has the only copy of the log.
         startsGroups: facts.relays.length > 0 && storage.retention === 'everything',
         notifies: facts.notifies,
         hasFileServers: this.#mailbox.fileServers.hasCandidates,

@@ -1,4 +1,4 @@
-/** A browser's way to the push services: through the forwarder (web/forwarder). */
+/** The browser peer's push transport: it sends push notifications through the forwarder (web/forwarder). */
 import * as v from 'valibot';
 import type { PushReply, PushTransport, SealedPush } from '../../../shared/push/transport.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What earlier releases have left on an iPhone. Safari's tab retired, and put its memberships as a *parcel* of gzipped JSON into
- * the address of the Home Screen icon.
+ * Handles the state that earlier releases left on iPhones. Their Safari tab stopped running its groups (it “retired”), and encoded
+ * its memberships into the Home Screen icon's URL as a *parcel* of gzipped JSON.
  */
 import * as v from 'valibot';
 import { bytesOfBase64Url } from '../../../main/peer/bytes.ts';
@@ -29,7 +29,7 @@ const PARCEL = v.object({
 });
 const BYTES = v.strictObject({ bytes: v.string() });
 
-/** A retired tab has kept all its data. */
+/** Whether this tab is retired and stays so. A retired tab still has all its data, so `resumes` only has to clear the marker. */
 export async function staysRetired(tree: FileTree, resumes: boolean): Promise<boolean> {
   if (tree.get(RETIRED) === null) return false;
   if (!resumes) return true;

@@ -1,6 +1,6 @@
 /**
- * Where the log is in memory, each start begins without the group's relays and the members' mail keys. A page on the site
- * reaches nobody without them, so it keeps those records beside the membership.
+ * Persists the group's directory records, which hold its relays and the members' mail keys, next to the membership. If the log is
+ * only in memory, each start would otherwise lack them, and a browser peer on the static site could reach nobody.
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { writeDetached } from '../../../main/peer/replica-host/recent/detached-file.ts';

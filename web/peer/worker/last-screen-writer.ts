@@ -91,7 +91,7 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
   return {
     ...snapshot,
     status: beforeConnecting(status),
-    // Another numbering would reset the list when the worker's snapshot arrives.
+    // A different `rowGeneration` would reset the message list when the worker's snapshot arrives.
     conversation: {
       ...conversation,
       rowGeneration: FIRST_ROW_GENERATION,

@@ -1,6 +1,6 @@
 /**
- * What a browser must keep of a group even if it cannot keep the log: the key, the promise, the known peers, and each own
- * message until it is final. The other members have all the rest.
+ * The state of a group that a browser must persist even if it cannot persist the log: its key, the epoch that it has promised, the
+ * known peers, and each of its own messages until that is final. Everything else can be fetched from the other members.
  */
 import type {
   FolderMetadata,

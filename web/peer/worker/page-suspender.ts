@@ -17,7 +17,7 @@ type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | '
 
 export function demandOf(group: GroupFacts): BackgroundDemand {
   const { hasConnectedPeer, phase, status } = group;
-  // The welcome may arrive, and with it the moment to send what the user has written meanwhile.
+  // The answer to the join request may arrive, and the messages that the user has written meanwhile must then be sent.
   if (phase.kind === 'joining') return 'needed';
   if (phase.kind !== 'open' || status === null) return 'none';
   // A browser votes only if it founded the group, and then orders the others' messages. If no peer is connected, the user may have

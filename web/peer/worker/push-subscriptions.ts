@@ -38,7 +38,7 @@ export class PushSubscriptions implements GroupListener {
     this.onGroupsChanged();
   }
 
-  /** Whether the user expects notifications of this group that no member can push. */
+  /** Whether the user expects notifications for this group, but no member can send them by push, so the page has to keep running. */
   needsPage({ ref, status }: Pick<GroupSession, 'ref' | 'status'>): boolean {
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
@@ -78,7 +78,7 @@ export class PushSubscriptions implements GroupListener {
       known.given = given;
       void known.push.publish(subscription);
     }
-    // Other holders of its invite can read a join request, so the key that it carried is replaced.
+    // Anyone who holds the invite can read a join request, so rotate the VAPID key that the request carried.
     this.#report(this.#store.groups().map(({ ref }) => `joined ${ref}`));
   }
 

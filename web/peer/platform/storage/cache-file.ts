@@ -1,4 +1,7 @@
-/** An OPFS file that may be lost at any time, but never keeps what was cleared. At the first error it is removed for this run. */
+/**
+ * A best-effort cache file in OPFS: its content may be lost at any time, but cleared content never reappears. On the first error
+ * the file is removed and stays unused for the rest of this run.
+ */
 import { onceReleased } from './released.ts';
 
 export interface CacheFile {

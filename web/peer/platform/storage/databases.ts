@@ -77,7 +77,10 @@ export class Databases {
     return this.#pool?.getFileNames().includes(`/${id}-wal`) ?? false;
   }
 
-  /** An open database stays until the next start finds that it has no name; one in memory, until the worker ends. */
+  /**
+   * An open database is not removed until the next start finds it missing from the file tree. One in memory lasts until the worker
+   * ends.
+   */
   remove(id: string): void {
     if (!this.#open.has(id)) for (const suffix of SUFFIXES) this.#pool?.unlink(`/${id}${suffix}`);
   }

@@ -31,7 +31,7 @@ function parentOf(path: string): string {
 }
 
 export class FileTree {
-  /** Called when no stored name leads to this content any more. */
+  /** Called when no persisted path refers to this content any more. */
   onUnlinked: (node: FileNode) => void = () => undefined;
   /** Called when a save fails, and not again until one has succeeded. Writers of documents don't await the save, so they see no error. */
   onUnsaved: () => void = () => undefined;

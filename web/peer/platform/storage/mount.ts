@@ -1,4 +1,7 @@
-/** Opens the browser's storage, which tests it. `#platform/files`, `sql` and `workers` work once `mount` has resolved. */
+/**
+ * Opens the browser's storage, which also shows whether it is usable. `#platform/files`, `sql` and `workers` work once `mount` has
+ * resolved.
+ */
 import { must } from '../../../../shared/assert.ts';
 import type { Retention } from '../../../../shared/ipc/capabilities.ts';
 import type { Blobs } from './blobs.ts';
@@ -50,7 +53,7 @@ export async function mount(
 
   const blobs = pool === null ? indexedDbBlobs(db) : await openOpfsBlobs();
   const databases = new Databases(sqlite, pool);
-  // A blob that is open cannot be removed; the next start finds it without a name.
+  // An open blob cannot be removed; the next start removes it, since the file tree no longer refers to it.
   const removeBlob = (id: string): void => void blobs.remove(id).catch(() => undefined);
   tree.onUnlinked = ({ id, kind }) => (kind === 'blob' ? removeBlob(id) : databases.remove(id));
   const [namedBlobs, namedDatabases] = [tree.ids('blob'), tree.ids('database')];
