@@ -39,7 +39,10 @@ export const FEATURE = {
   spoilers: 14,
   /** Shows pins, the group's description, and pictures of members and groups. Older apps ignore them. */
   groupInfo: 12,
-  /** Sends Web Pushes to the subscriptions in letters (shared/push/ringer.ts). A page without a forwarder lacks this feature. */
+  /**
+   * Sends Web Push messages to the subscriptions that arrive by mail (shared/push/ringer.ts). A browser peer without a forwarder
+   * lacks this feature.
+   */
   ringing: 17,
 } as const;
 
@@ -53,7 +56,7 @@ export const FEATURES_OF_MAIL_APPS = [
   ...(['devices', 'notes', 'direct', 'spoilers', 'groupInfo'] as const),
 ].reduce<Features>((all, name) => all | (1 << FEATURE[name]), 0);
 
-/** A bit of the HELLO that is no feature: the sender is a learner. */
+/** A bit in the HELLO that is not a feature: it marks the sender as a learner (a non-voting member). */
 const IS_LEARNER = 30;
 
 /** Features that only concern a connection's two ends and need not be announced to the group. */

@@ -1,4 +1,4 @@
-/** A chat from another messenger, and the text file that holds it (README.md). Pure. */
+/** The chat archive: a chat imported from another messenger, and the text file format that stores it (README.md). Pure. */
 import { err, ok, type Result } from '../result.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { isLocalTime, type LocalTime } from './calendar.ts';
@@ -115,7 +115,7 @@ export async function readArchive(
   return ok({ title: archivedName(head.get('Title') ?? ''), source, messages });
 }
 
-/** `length` is that of the latest message, which reaches to `line`. */
+/** Checks the archive's limits. `length` is the length of the message being read, up to and including `line`. */
 function exceededLimit(count: number, length: number, line: number): ArchiveError | null {
   if (count > ARCHIVE_MESSAGES_MAX) return { kind: 'too-many' };
   return length > MESSAGE_LENGTH_MAX ? { kind: 'too-long', line } : null;

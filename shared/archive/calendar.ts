@@ -17,8 +17,8 @@ export function twoDigits(value: number): string {
 }
 
 /**
- * The Gregorian day of a date as written; null if there is no such day. The year tells the calendar, because the years
- * since 2009 overlap in no two of them.
+ * The Gregorian day of a date as written; null if there is no such day. The year identifies the calendar, because no two supported
+ * calendars share a year number since 2009.
  */
 export function gregorianDay(year: number, month: number, day: number): LocalDay | null {
   if (month > 12 || day > 31) return null;
@@ -43,7 +43,7 @@ function isGregorian(year: number, month: number, day: number): boolean {
   return day >= 1 && day <= days;
 }
 
-/** `firstDay` of the calendar's `year`, counted from 1970-01-01. */
+/** Reference points for estimating a date: `firstDay` is the first day of the calendar's `year`, in days since 1970-01-01. */
 const PERSIAN = { name: 'persian', year: 1400, firstDay: 18_707, yearDays: 365.2422 };
 const HIJRI = { name: 'islamic-umalqura', year: 1443, firstDay: 18_848, yearDays: 354.367 };
 

@@ -1,11 +1,11 @@
-/** An attachment is shown as an archive if its name says so. Pure. */
+/** File names of chat archives. An attachment is displayed as an archive if its name has the archive suffix. Pure. */
 import { sanitizeFileName } from '../files/names.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 
 const FILE_ENDING = '.chat-archive.txt';
 
 export function archiveFileName(title: string): string {
-  // Short enough that no ending is cut off, whatever the script.
+  // Short enough that the suffix is never truncated, however many UTF-8 bytes the title's characters take.
   return sanitizeFileName(truncateToLength(title, 64) || 'Chat') + FILE_ENDING;
 }
 

@@ -6,15 +6,15 @@ export interface ImportedChat {
   readonly archive: Archive;
   /** How the timestamps were read; null if the format leaves no choice. */
   readonly reading: Pick<TimestampReading, 'order' | 'guess'> | null;
-  /** Line numbers of the export that the user is told about. */
+  /** Import warnings for the user, as line numbers in the export. */
   readonly doubts: {
     /** Lines that are not in the archive. */
     readonly skipped: readonly number[];
-    /** Lines that begin like a message but don't fit the others; they continue the message above. */
+    /** Lines that begin like a message, but whose timestamp doesn't fit the export. They are appended to the message above. */
     readonly keptAsText: readonly number[];
     /** Messages that are older than one above; they may have been pasted into it. */
     readonly outOfOrder: readonly number[];
-    /** Lines in which it is a guess where the name ends, or whether there is one. */
+    /** Lines where the parser had to guess where the author's name ends, or whether there is one. */
     readonly unclearName: readonly number[];
     /** Messages of which the export has only a part. */
     readonly partial: readonly number[];

@@ -13,7 +13,7 @@ export interface JsonValue {
   readonly line: number;
 }
 
-/** Each list within a list of Telegram's rich text takes four levels. */
+/** Limit on JSON nesting. Each nested list in Telegram's rich text adds four levels. */
 const DEPTH_MAX = 256;
 const VALUE_LENGTH_MAX = 4_000_000;
 
@@ -31,7 +31,7 @@ export class JsonSplitter {
   /** The key or wanted value being read: its text in earlier chunks, and its depth. */
   #cut: { readonly isKey: boolean; readonly depth: number; before: string } | null = null;
 
-  /** Only strings, objects and arrays can be wanted. */
+  /** `isWanted` selects the values to extract, by path. Only strings, objects and arrays can be selected. */
   constructor(isWanted: (path: JsonPath) => boolean) {
     this.#isWanted = isWanted;
   }
@@ -75,7 +75,10 @@ export class JsonSplitter {
     return (this.#cut?.before.length ?? 0) > VALUE_LENGTH_MAX ? null : values;
   }
 
-  /** A stray quotation mark must spoil only its own value, so a string goes on if what follows cannot follow one. */
+  /**
+   * Reopens the string that just ended if `char` cannot follow a JSON string, so that an unescaped quotation mark corrupts only its
+   * own value.
+   */
   #resumesString(char: string): boolean {
     if (!this.#isAfterString || char === ' ' || char === '\t') return false;
     this.#isAfterString = false;

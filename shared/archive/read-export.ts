@@ -28,9 +28,9 @@ export type ReadExport =
   | { readonly kind: 'account'; readonly chats: readonly ListedChat[] };
 
 export interface ReadOptions {
-  /** A later date in the file is misread. */
+  /** The latest plausible date. A timestamp that parses to a later one counts as misparsed. */
   readonly latestDay: LocalDay;
-  /** The id of the chosen chat of an account. */
+  /** The id of the chat to import, if the file is the export of a whole account. */
   readonly chat?: string;
 }
 
@@ -72,7 +72,10 @@ async function read(
   return found.ok ? ok({ kind: 'readings', readings: found.value }) : found;
 }
 
-/** A text that cannot be unpacked counts as a chat, so that no attachment takes the place of a damaged one. */
+/**
+ * Whether a ZIP entry begins like a chat export. An entry that cannot be decompressed counts as one, so that an attachment is never
+ * imported in place of a damaged chat.
+ */
 async function isChat(chunks: AsyncIterable<string>): Promise<boolean> {
   const start = await startOf(chunks).catch(refusalOf);
   return typeof start !== 'string' || beginsLikeTelegram(start) || beginsLikeWhatsApp(start);

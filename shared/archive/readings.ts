@@ -1,6 +1,6 @@
 /**
- * Decides how the timestamps of a WhatsApp export are read. `05/03/24` alone has three meanings; the whole file usually
- * rules out all but one. If it doesn't, the remaining readings are all returned, and the user chooses. Pure.
+ * Infers the date and time format of a WhatsApp export. `05/03/24` alone has three interpretations (*readings*); the whole file
+ * usually rules out all but one. If it doesn't, the remaining readings are all returned, and the user chooses. Pure.
  */
 import { gregorianDay, type LocalDay, type LocalTime, twoDigits } from './calendar.ts';
 import type { Timestamp } from './timestamp.ts';
@@ -15,23 +15,23 @@ export type DateOrder = keyof typeof ORDERS;
 
 export interface TimestampReading {
   readonly order: DateOrder;
-  /** An unknown word that this reading takes for “PM” or for “AM”; null if the clock is certain. */
+  /** An unknown word that this reading assumes to mean “PM” or “AM”; null if the time of day is unambiguous. */
   readonly guess: { readonly word: string; readonly isAfternoon: boolean } | null;
   /** Null for a line that only looks like the start of a message. */
   readonly timeOf: (timestamp: Timestamp) => LocalTime | null;
 }
 
-/** WhatsApp is no older. */
+/** The earliest plausible date: WhatsApp did not exist before. */
 const FIRST_DAY = '2009-01-01';
 
-/** Real exports step back now and then (travel, late notices), so a few steps back rule out no reading. */
+/** Dates in real exports sometimes go backwards (travel, late notices), so a few such steps do not rule out a reading. */
 const STEPS_BACK_TOLERATED = 2;
 
 interface Clock extends Pick<TimestampReading, 'guess'> {
   readonly hourOf: (timestamp: Timestamp) => number | null;
 }
 
-/** No reading has a day after `latestDay`. */
+/** The plausible readings of these timestamps. Each treats a date after `latestDay` as invalid. */
 export function readingsOf(
   timestamps: readonly Timestamp[],
   latestDay: LocalDay,
@@ -53,7 +53,10 @@ export function readingsOf(
   );
 }
 
-/** Lines pasted from another chat may be the majority, but the export's own surround them: they have more runs. */
+/**
+ * The export's own timestamp format. Lines pasted from another chat may be the majority, but the export's own lines surround them,
+ * so its format has more runs of consecutive lines.
+ */
 function ownShape(shapes: readonly string[]): string | undefined {
   const runs = shapes.filter((shape, at) => shape !== shapes[at - 1]);
   const [commonest] = byFrequency(shapes);
@@ -70,7 +73,8 @@ function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
     return { order, dayOf, days, stepsBack, faults: dates.length - days.length };
   });
   const fewestFaults = Math.min(...all.map(({ faults }) => faults));
-  // A line that a participant pasted from another chat must not decide alone: it is out of order where it is read.
+  // A line pasted from another chat must not decide the date order alone. An order that can parse such a line finds it out of
+  // sequence, so steps backwards offset the other orders' invalid dates.
   const possible = all.filter(({ faults, stepsBack }) =>
     all.every(
       (other) =>
@@ -122,7 +126,7 @@ function clocksOf(timestamps: readonly Timestamp[]): readonly Clock[] {
   }));
 }
 
-/** The one of the twelve hours from `start` that a 12-hour clock shows as `hour`. */
+/** Converts `hour` on a 12-hour clock to the 24-hour clock, given that it lies in the twelve hours from `start`. */
 function hourIn(start: number | null, hour: number): number | null {
   if (start === null) return null;
   return hour > 12 ? hour : (start + ((hour - start + 24) % 12)) % 24;

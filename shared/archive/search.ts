@@ -3,7 +3,7 @@ import { concealSpoilers } from '../markup/spoilers.ts';
 import { matchSearchTerms, nameMatches, type ParsedSearch } from '../view/search-text.ts';
 import type { ArchivedMessage } from './archive.ts';
 
-/** UTF-16 units that are searched between two pauses. */
+/** UTF-16 units to search before yielding to the event loop. */
 const STEP_LENGTH = 20_000;
 
 /** The indexes of the matching messages, ascending. */

@@ -18,7 +18,7 @@ export interface ReaderHost {
   readonly pause: () => Promise<void>;
 }
 
-/** Ends a stream; {@link refusalOf} turns it back into a value. */
+/** Thrown to abort a stream; {@link refusalOf} converts it back into an error value. */
 export class StreamRefusal extends Error {
   readonly reason: ArchiveError;
 

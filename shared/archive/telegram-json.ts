@@ -1,11 +1,11 @@
-/** Parses a value of Telegram's export, which is not always JSON. Pure. */
+/** Parses a value from Telegram's JSON export, repairing the invalid JSON that Telegram sometimes writes. Pure. */
 import { parseJson } from '../parse-json.ts';
 
 /** A backslash with what it escapes, or a control character that is no white space. */
 const ESCAPE = /\\(?:x[\da-f]{2}|u[\da-f]{4}|["\\/bfnrt])?|(?![\t\n\r])\p{Cc}/giu;
 /** Telegram writes each field on a line of its own. */
 const FIELD = /^([ \t]*"\w+": )([^{[\s][^\r\n]*)/;
-/** Version 5.9 writes the words of a gift as `text`, and then an empty `text`, which would win. */
+/** Telegram 5.9 writes the key `text` twice for a gift: first its message, then an empty string, which `JSON.parse` would keep. */
 const EMPTY_TEXT = /"text": "",(?=\s*"text_entities")/;
 
 /** Undefined if the JSON is beyond repair. */
@@ -23,7 +23,7 @@ function escaped(found: string): string {
   return found.length === 1 ? JSON.stringify(found).slice(1, -1) : found;
 }
 
-/** Version 4.1 leaves out the quotation marks around the file of a custom emoji. */
+/** Quotes a field's value if it is not valid JSON. Telegram 4.1 omits the quotation marks around a custom emoji's file path. */
 function quoted(line: string): string {
   const [, key = '', rest = ''] = FIELD.exec(line) ?? [];
   const value = rest.replace(/,$/, '');

@@ -6,10 +6,10 @@ import { parseTelegramJson } from './telegram-json.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Telegram exports no name for such a sender, and shows this one. */
+/** The name that Telegram displays for a deleted account, for which it exports no name. */
 const NAMELESS = 'Deleted Account';
 
-/** The fields that hold words, at any depth: those that are shown above an object's other parts, and those below. */
+/** The fields that hold readable text, at any depth. `ABOVE` are shown before an object's other content, `BELOW` after it. */
 const ABOVE = 'performer title question game_title place_name address information_text'.split(' ');
 const BELOW = [
   ...'description game_description additional_prize gift_text comment text source'.split(' '),
@@ -33,7 +33,7 @@ export function telegramMessage(value: unknown): ArchivedMessage | null {
   }
   const { inline_bot_buttons: buttons, ...body } = message;
   const content = lines(wordsOf(body), partOf('', buttons));
-  // Without this line the words would seem to be the sender's own.
+  // Without this line, a forwarded message would look as if its sender had written it.
   const origin =
     'forwarded_from' in message ? `[forwarded from ${nameOf(message['forwarded_from'])}]` : '';
   // A message without anything readable had content of a kind that is unknown here.
@@ -57,8 +57,8 @@ function noticeOf({ title, ...message }: Fields): string {
 }
 
 /**
- * The words of a string, a run of styled texts, or an object: a message, a poll, a block of the rich text editor. Objects
- * of unknown kinds are searched like the known ones. A link keeps its address, and a spoiler its cover.
+ * Extracts the text of a string, an array of styled spans, or an object: a message, a poll, a block of the rich text editor.
+ * Objects of unknown kinds are searched like the known ones. A link keeps its URL, and a spoiler stays a spoiler.
  */
 function wordsOf(value: unknown): string {
   if (Array.isArray(value)) return value.map(wordsOf).join('');
@@ -78,7 +78,7 @@ function wordsOf(value: unknown): string {
   return address === '' || address === words ? words : `${words} (${address})`;
 }
 
-/** Other strings and numbers are technical: ids, paths, sizes. */
+/** The text of a nested object or array. Plain strings and numbers are skipped here, because they are ids, paths or sizes. */
 function partOf(name: string, value: unknown): string {
   const joined = (names: readonly string[], separator: string): string =>
     names

@@ -32,7 +32,10 @@ export function beginsLikeTelegram(start: string): boolean {
   return start.startsWith('{') && /"(?:about"\s*:|chats"\s*:\s*\{|messages"\s*:\s*\[)/.test(start);
 }
 
-/** Reads the chat with the id `wanted`. The export of a single chat has the id `''`; for an account that lists its chats. */
+/**
+ * Reads the chat with the id `wanted`. The id `''` selects the only chat of a single-chat export; for the export of an account, it
+ * returns the list of chats.
+ */
 export async function readTelegram(
   chunks: AsyncIterable<string>,
   wanted: string,

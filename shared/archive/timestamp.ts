@@ -6,13 +6,13 @@
 export interface Timestamp {
   /** iPhone: `[…] `. Android: `… - `. Early iPhones: `…: `. */
   readonly frame: 'brackets' | 'dash' | 'colon';
-  /** The frame and the separators. All timestamps of one export have the same. */
+  /** The timestamp's format: its `frame` and separators. It is the same for all timestamps of one export. */
   readonly shape: string;
   /** The three numbers of the date as written, such as `05/03/24`, with slashes and ASCII digits. */
   readonly date: string;
   readonly hour: number;
   readonly minute: number;
-  /** The first of the twelve hours that a word like “PM” stands for; null without such a word. */
+  /** The hour at which the 12-hour period named by a word like “PM” starts; null without such a word. */
   readonly periodStart: number | null;
   /** Words of unknown meaning; usually empty. */
   readonly unknownWords: string;
@@ -38,7 +38,7 @@ const ORDERS = [
     new RegExp(String.raw`^(?<a>\D{0,16})${first}(?<b>\D{1,24})${second}(?<c>\D{0,24})$`),
 );
 
-/** Words for the time of day, in lower case and without dots and spaces, by the first hour that they stand for. */
+/** Day-period words such as “PM”, in lower case and without dots and spaces, grouped by the hour at which their period starts. */
 const PERIODS: readonly (readonly [number, string])[] = [
   [0, 'am vm fm ap de dop pd sf fh rn öö pg sa to πμ дп ص قظ قبلازظهر 上午 午前 오전 पूर्वाह्न'],
   [0, 'vorm morgens pagi 凌晨 清晨 早上 सुबह לפנהצ לפנה״צ ก่อนเที่ยง утра inthemorning dopol'],
@@ -59,7 +59,7 @@ const FILLERS = new Set(
   ),
 );
 
-/** The years before the first one of each Japanese era. */
+/** The offset that converts a year of each Japanese era to a Gregorian year. */
 const ERAS: ReadonlyMap<string, number> = new Map([
   ['R', 2018],
   ['令和', 2018],
@@ -85,7 +85,7 @@ function parseTimestamp(written: string, frame: Timestamp['frame']): Timestamp |
     const era = ERAS.get(a.trim());
     const words = [era === undefined ? a : '', b, c].map(meaningfulWords).join('');
     const periodStart = PERIOD_STARTS.get(words) ?? null;
-    // In `5/3/24 14:07 Ada: hi` the word is a name, and the file no export.
+    // In `5/3/24 14:07 Ada: hi` the word after the time is a name, not “AM” or “PM”, so this is not WhatsApp's format.
     if (frame === 'colon' && periodStart === null && words !== '') return null;
     const numbers = date.split(/\D+/);
     if (era !== undefined) numbers[0] = String(era + Number(numbers[0]));
@@ -102,7 +102,7 @@ function parseTimestamp(written: string, frame: Timestamp['frame']): Timestamp |
   return null;
 }
 
-/** “p. m.” is one word, although “a” alone is a filler. */
+/** Drops filler words. “p. m.” is matched as a whole first, because “a” of “a. m.” would be dropped as a filler. */
 function meaningfulWords(between: string): string {
   const words = between
     .toLowerCase()

@@ -1,7 +1,7 @@
 /**
- * Finds the name at the start of each message of a WhatsApp export. Nothing is escaped there: a notice may have a colon
- * (`Ada added you to a group in the community: Lake`), and so may a contact's name (`Choir: Ada: hello`). One line cannot
- * tell, so all lines are surveyed first. A wrong guess moves words between name and text, and loses none. Pure.
+ * Splits the author's name off each message of a WhatsApp export. The format escapes nothing: a system notice may contain a colon
+ * (`Ada added you to a group in the community: Lake`), and so may a contact's name (`Choir: Ada: hello`). A single line is
+ * ambiguous, so a first pass collects statistics on all lines. A wrong guess only misplaces the split, and loses no words. Pure.
  */
 import { lazy } from '../lazy.ts';
 import { archivedName, NAME_LENGTH_MAX } from './archive.ts';
@@ -12,17 +12,17 @@ import {
   startsWithMark,
 } from './whatsapp-message.ts';
 
-/** All lines that have the same words before their first colon. */
+/** Statistics on all lines that share a *head*: the text before their first colon. */
 interface Head {
   readonly name: string;
   readonly isFirst: boolean;
   readonly firstText: string;
   hasOtherTexts: boolean;
-  /** Not every text begins with an invisible mark. */
+  /** Some message under this head lacks the invisible mark with which WhatsApp begins its own texts. */
   hasTyped: boolean;
-  /** How often each label follows: what stands before a second colon, if it could be the rest of a name. */
+  /** Occurrences of each *label*: the text between the first and second colon, if it could be the rest of a name. */
   readonly labels: Map<string, number>;
-  /** The labels after which WhatsApp's own words follow, so that the name reaches there. */
+  /** Labels that are followed by text that WhatsApp generated, which proves that they are part of the name. */
   readonly proven: Set<string>;
   /** The texts without a label. */
   readonly plain: string[];
@@ -32,7 +32,7 @@ interface Verdict {
   readonly isNotice: boolean;
   /** The labels that belong to names. */
   readonly labels: ReadonlySet<string>;
-  /** The head is nobody's whole name. */
+  /** The head is only a prefix of names, like `Choir` in `Choir: Ada`, and never a whole name. */
   readonly isPrefix: boolean;
   readonly isDoubtful: boolean;
 }
@@ -43,7 +43,10 @@ const LABEL_WORDS_MAX = 4;
 const LABEL = new RegExp(
   String.raw`^[^\s[<\u200e\u200f]+(?: [^\s\u200e\u200f]+){0,${LABEL_WORDS_MAX - 1}} ?$`,
 );
-/** With this many words that are not capitalised, a head is a sentence: if it always has the same text, or in any case. */
+/**
+ * The number of uncapitalised words from which a head counts as a sentence rather than a name. `likely` applies if the same text
+ * always follows the head, `certain` otherwise.
+ */
 const SENTENCE_WORDS = { likely: 5, certain: 8 };
 
 const segmenter = lazy(() => new Intl.Segmenter(undefined, { granularity: 'word' }));
@@ -55,7 +58,7 @@ export class WhatsAppAuthors {
   readonly #names = new Map<string, string>();
   readonly #reported = new Set<string>();
 
-  /** An export has one kind of colon after its names, which the first messages show. */
+  /** Detects from the first messages whether the export puts an ASCII or a full-width colon after names. */
   constructor(messages: readonly RawMessage[]) {
     const colons = messages.slice(0, 1_000).flatMap(({ rest }) => EITHER_COLON.exec(rest) ?? []);
     const wide = colons.filter((colon) => colon === '：').length;
@@ -101,7 +104,7 @@ export class WhatsAppAuthors {
     const isDoubtful = verdict.isDoubtful && !this.#reported.has(author);
     if (isDoubtful) this.#reported.add(author);
     if (verdict.isNotice) return { author: '', text: rest, isDoubtful };
-    // A chat of two has the other person's name in that place.
+    // In a two-person chat, an iPhone writes notices under the other person's name instead of a group's.
     const isGroup = head.isFirst && !head.hasTyped && this.#heads.size > 2;
     return { author: this.#nameOf(author), text: isLabelled ? after : text, isGroup, isDoubtful };
   }
@@ -154,7 +157,10 @@ export class WhatsAppAuthors {
   }
 }
 
-/** People begin some texts with `PS:`, but hardly all. A list of ever new labels, such as weekdays, is one person's. */
+/**
+ * Decides whether a head's labels are parts of names. A person may begin some messages with `PS:`, but hardly all of them. Many
+ * labels that never repeat, such as weekdays, are taken as one person's message text.
+ */
 function namesUnder({ labels, plain, proven }: Head): Omit<Verdict, 'isNotice'> {
   const labelled = [...labels.values()].reduce((sum, count) => sum + count, 0);
   const areNames =
@@ -174,7 +180,7 @@ function beginsWith(labels: Pick<ReadonlySet<string>, 'has'>, text: string): boo
   return words.some((_, at) => labels.has(words.slice(0, at + 1).join(' ')));
 }
 
-/** In a script without capitals the words of names count, too, so each counts less. */
+/** Counts the uncapitalised words. In a script without case, names cannot be told from other words, so each word has a lower weight. */
 function uncapitalisedWords(name: string): number {
   let count = 0;
   for (const { segment } of segmenter().segment(name)) {

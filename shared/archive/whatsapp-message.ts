@@ -1,12 +1,12 @@
 /**
- * Tells what follows a timestamp in a WhatsApp export: a person's message, an attachment's placeholder, or a notice.
- * The words are in the phone's language, so the rules rest on punctuation and invisible marks where they can, and a
- * placeholder keeps its text: a wrong guess loses nothing. Pure.
+ * Classifies the text after a timestamp in a WhatsApp export: a person's message, an attachment's placeholder, or a system notice.
+ * WhatsApp writes in the phone's language, so the rules rely on punctuation and invisible marks where they can. A placeholder keeps
+ * its text, so a wrong guess loses nothing. Pure.
  */
 import type { ArchivedMessage } from './archive.ts';
 import { MARKS } from './timestamp.ts';
 
-/** Marks that only steer the direction of WhatsApp's own words, and of numbers and mentions. */
+/** Bidi control characters that WhatsApp puts around its own texts, numbers and mentions. */
 const STEERING = /[\u200e\u202a-\u202e\u2066-\u2069\ufeff]|^\u200f+/g;
 
 /** Android without media: `<Media omitted>`. */
@@ -17,7 +17,10 @@ const MEDIA_WORD =
 /** With media. Android: `IMG-20240305-WA0001.jpg (file attached)`. iPhone: `<attached: 00000012-PHOTO-….jpg>`. */
 const ATTACHED =
   /^(?:[A-Z]{3}-\d{8}-WA\d+\S* \([^()\n]+\)(?:\n|$))|<[^<>\n]{0,40}\d{8}-[^<>\n]{1,255}>/;
-/** A document keeps its own name, so the words in parentheses must be known, or be those of the export's photos. */
+/**
+ * An attached document keeps its original file name, so it is recognised by the words in parentheses: they must match
+ * `ATTACHED_WORD`, or equal those after the export's photos.
+ */
 const ATTACHED_DOCUMENT = /^[^\n]{1,255}\.\w{1,5} \(([^()\n]{2,40})\)(?:\n|$)/;
 const ATTACHED_WORD =
   /attached|angehängt|adjunto|anexado|joint|allegato|bijgevoegd|файл|ekli|مرفق|מצורף/iu;
@@ -45,7 +48,7 @@ export interface AuthoredText {
   readonly text: string;
   /** The author is the group, under whose name an iPhone writes notices. */
   readonly isGroup?: boolean;
-  /** The first line of a name that could also be read in another way. */
+  /** The author's name is ambiguous. Set only on the first message with that name. */
   readonly isDoubtful: boolean;
 }
 
@@ -63,7 +66,7 @@ export function startsWithMark(line: string): boolean {
 export class WhatsAppMessages {
   /** The name under which an iPhone writes its notices: the group's, or the other person's. Empty if unknown. */
   chatName = '';
-  /** The mark before an iPhone's own words. It depends on the direction of its language. */
+  /** The bidi mark with which an iPhone begins system texts. It depends on the writing direction of the phone's language. */
   #noticeMark = '\u200e';
   #isFirst = true;
   readonly #attachedWords = new Set<string>();
@@ -87,7 +90,7 @@ export class WhatsAppMessages {
     if (isOmitted || this.#isAttachment(text)) return { author, text, hadAttachment: true };
     if (!isIphone || !raw.startsWith(this.#noticeMark) || PLACE.test(text))
       return { author, text, hadAttachment: false };
-    // Calls, polls and deleted messages are marked like notices, so the name stays, unless the text begins with it.
+    // Calls, polls and deleted messages have the same mark as notices, so prepend the author's name unless the text begins with it.
     const isNamed = !text.includes('\n') && text.startsWith(`${author} `);
     return { author: '', text: isNamed ? text : `${author}: ${text}`, hadAttachment: false };
   }

@@ -14,11 +14,11 @@ import { splitTimestamp, type Timestamp } from './timestamp.ts';
 import { WhatsAppAuthors } from './whatsapp-authors.ts';
 import { type RawMessage, startsWithMark, WhatsAppMessages } from './whatsapp-message.ts';
 
-/** A file whose first message comes later is no export. */
+/** A file with more lines than this before its first message is not a WhatsApp export. */
 const PREAMBLE_LINES_MAX = 20;
 /** Share of the timestamps that may contradict the others before the file counts as misread. */
 const MISFIT_SHARE_MAX = 0.2;
-/** Messages between two pauses. */
+/** Messages to process before yielding to the event loop. */
 const BATCH = 2_000;
 
 /** A line with a timestamp, and the lines up to the next one. */
@@ -46,7 +46,7 @@ interface Export {
 export interface WhatsAppOptions {
   readonly fileName: string;
   readonly latestDay: LocalDay;
-  /** Lets the host draw and take input. */
+  /** Yields to the event loop, so that the host can render and handle input. */
   readonly pause: () => Promise<void>;
 }
 
@@ -91,8 +91,9 @@ export async function readWhatsApp(
 }
 
 /**
- * An iPhone ends a message with CR LF, and a line inside one with LF. Another program may have changed some line ends:
- * then most lines after an LF fit between the messages around them in time, which pasted ones hardly do.
+ * Finds the timestamped lines that were pasted into a message. An iPhone ends a message with CR LF, and a line inside one with LF.
+ * But another program may have changed some line endings. That is assumed if most lines after an LF fit chronologically between the
+ * messages around them, which pasted lines rarely do.
  */
 function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySet<Block> {
   const inner = blocks.slice(1).filter(({ followsCrlf }) => !followsCrlf);
@@ -114,7 +115,7 @@ function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySe
   return new Set(fitting + newer.length > Math.max(1, inner.length / 2) ? [] : inner);
 }
 
-/** Joins each block that is no message in this reading to the message above. */
+/** Turns blocks into messages. A block that is pasted, or has no valid timestamp in this reading, is appended to the message above. */
 async function messagesOf(
   { blocks, pasted, preamble }: Export,
   reading: TimestampReading,
@@ -123,7 +124,7 @@ async function messagesOf(
   const messages: DatedMessage[] = [];
   const skipped = [...preamble];
   const keptAsText: number[] = [];
-  // A paste into one message counts once, however many lines it has. `open` are those since the latest message.
+  // A paste into one message counts as one misfit, however many lines it has. `open` counts the misfits since the latest message.
   let [misfits, open, firstMisfit, shape] = [0, 0, 0, ''];
   for (const [index, block] of blocks.entries()) {
     if (index % BATCH === 0) await pause();
@@ -182,7 +183,7 @@ async function chatOf(
     const content = reader.read(message, authored);
     messages.push(...splitToLimit({ time, ...content }));
     if (authored.isDoubtful) unclearName.push(line);
-    // Late messages step back by minutes. That is only worth a warning if it brings a new person into the chat.
+    // Delayed messages are out of order by minutes. So a known author's message is compared by day, and a new author's by minute.
     const compared = seen.has(content.author) ? 10 : 16;
     if (time.slice(0, compared) < above.slice(0, compared)) outOfOrder.push(line);
     seen.add(content.author);

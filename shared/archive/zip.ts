@@ -25,7 +25,7 @@ const [STORED, DEFLATED] = [0, 8];
 const OVERFLOW = 0xff_ff_ff_ff;
 /** Enough for 300,000 photos. */
 const DIRECTORY_BYTES_MAX = 32_000_000;
-/** Chats shrink to about a fifth, Telegram's JSON to a twentieth, and a ZIP bomb to a thousandth. */
+/** Limit on the compression ratio. Chats compress about 5:1, Telegram's JSON 20:1, and a ZIP bomb 1000:1. */
 const RATIO_MAX = 400;
 
 export function isZip(head: Uint8Array): boolean {
@@ -35,8 +35,8 @@ export function isZip(head: Uint8Array): boolean {
 }
 
 /**
- * The other texts are attachments, which may have any name and may be exports themselves. So the chat is the one that
- * reads like a chat, in the topmost folder, with the likeliest name. Between equals, nothing is guessed.
+ * Finds the ZIP entry that holds the chat. Other text files are attachments, which may have any name and may be exports themselves.
+ * So this picks the entry that begins like a chat, in the topmost folder, with the likeliest name. A tie is an error.
  */
 export async function findChat(
   source: ByteSource,
@@ -63,7 +63,10 @@ export async function findChat(
   return found.entry;
 }
 
-/** Android names the chat like the ZIP file, which may have been renamed. An iPhone numbers its attachments. */
+/**
+ * Ranks an entry's name, 0 being the likeliest. Android names the chat file after the ZIP file, which may have been renamed since.
+ * An iPhone prefixes the names of attachments with a number.
+ */
 function nameRank(name: string, zipStem: string): 0 | 1 | 2 {
   if (name === `${zipStem}.txt`) return 0;
   return /^(?:_chat\.txt|result\.json|(?!\d{8}-).*whatsapp.*\.txt)$/i.test(name) ? 1 : 2;

@@ -17,10 +17,10 @@ const HEADER_BYTES_MAX = 16;
 /** Small boxes that follow each other share one read. */
 const READ_AHEAD_BYTES = 4096;
 
-/** Old QuickTime files have no `ftyp` box. */
+/** Whether a file begins with an ISO BMFF box. Old QuickTime files have no `ftyp` box. */
 export function isBoxed(head: Uint8Array): boolean {
   const type = latin1At(head, 4, 4);
-  // Text has no zero byte where a box has its size.
+  // Requiring a zero byte in the size field rules out plain text files.
   return type === 'ftyp' || (head[0] === 0 && /^(?:moov|mdat|wide|free|skip|pnot)$/.test(type));
 }
 

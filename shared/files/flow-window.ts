@@ -4,7 +4,7 @@
  * when they rise. On a busy computer only some replies are late; on a congested connection all are.
  */
 
-/** The smallest window. A text then waits behind at most this much file data: 17 ms at 2 Mbit/s. */
+/** The smallest window. A chat message then waits behind at most this much file data: 17 ms at 2 Mbit/s. */
 const WINDOW_BYTES_MIN = 4 * 1024;
 const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
 const WINDOW_BYTES_FIRST = 32 * 1024;
@@ -22,7 +22,7 @@ export class CongestionWindow {
   /** Late replies minus timely ones since the window last shrank; never below 0. */
   #late = 0;
 
-  /** Takes the round-trip time of a PING. */
+  /** Records the round-trip time of a PING. */
   note(pingMs: number): void {
     this.#bestMs = Math.min(this.#bestMs, pingMs);
     const lateMs = pingMs - this.#bestMs;

@@ -51,7 +51,7 @@ export function isDisplayP3(head: Uint8Array): boolean {
   });
 }
 
-/** Exif, XMP, and what a vendor names by a URI. */
+/** Item types that hold metadata: Exif, XMP (`mime`), and vendor data identified by a URI. */
 const METADATA_ITEM = /^(?:Exif|mime|uri )$/;
 const EXTENTS_MAX = 100_000;
 

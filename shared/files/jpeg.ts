@@ -28,7 +28,7 @@ function isFrameHeader(marker: number): boolean {
   return marker >= 0xc0 && marker <= 0xcf && marker !== 0xc4 && marker !== 0xc8 && marker !== 0xcc;
 }
 
-/** Up to the end of the first image: cameras append further images, and videos. */
+/** Yields the segments up to the end of the first image only: cameras append further images and videos after it. */
 function* segmentsOf(bytes: Uint8Array): Generator<Segment> {
   let [expected, hasScan] = [2, false];
   for (let at = 2; at + 2 <= bytes.length; at++) {
@@ -90,7 +90,7 @@ export function stripJpeg(bytes: Uint8Array): Uint8Array | null {
     isComplete = segment.marker === EOI;
     if (!isExif(segment)) {
       const kept = keptOf(segment);
-      // A segment that has lost bytes reaches into the next one.
+      // A truncated segment's declared length extends into the next segment, which may be metadata.
       mayLeak ||= !isComplete && bytes[end] !== 0xff && embedsCameraMetadata(kept);
       out.bytes(kept);
     } else if (orientation === null) {

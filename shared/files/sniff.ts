@@ -51,7 +51,7 @@ export function sniffMedia(head: Uint8Array): SniffedMedia | null {
   return played === undefined ? null : { type: played[2], size: null };
 }
 
-/** A JPEG file may have 16 MB of colour profile before its size, and depth maps. */
+/** In a JPEG file, up to 16 MB of ICC profile, and depth maps too, may precede the frame header with the picture's size. */
 const JPEG_HEAD_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Reads as many leading bytes as {@link sniffMedia} needs for this file. */
@@ -75,7 +75,7 @@ function pictureIn(head: Uint8Array): SniffedMedia | null {
   return picture('webp', sizeOfWebp(head));
 }
 
-/** The length of the second header names the version, and tells a bitmap from a text that begins with "BM". */
+/** The length of the DIB header identifies the BMP version, and distinguishes a bitmap from a text file that begins with "BM". */
 function sizeOfBmp(view: DataView): Size | null {
   const length = view.getUint32(14, true);
   if (length === 12) return { width: view.getUint16(18, true), height: view.getUint16(20, true) };

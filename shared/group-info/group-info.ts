@@ -44,7 +44,7 @@ interface Step {
   readonly record: Origin;
   readonly payload: Payload;
   readonly isAdmin: boolean;
-  /** A deletion's signature is checked only once a pin depends on it. Other steps are signed. */
+  /** Verifies a deletion's signature lazily, only once a pin depends on it. The signatures of other steps are already verified. */
   readonly isSigned: () => boolean;
 }
 
@@ -230,8 +230,8 @@ export class GroupInfo {
   }
 
   /**
-   * The pictures whose files must be kept. Those are the current ones, and each device's last pending one: the log may
-   * order concurrent changes otherwise than they arrived here.
+   * The pictures whose files must be kept: the current ones, and each device's last pending one, because the log may order
+   * concurrent changes differently from how they arrived here.
    */
   picturesToKeep(): readonly { readonly of: PersonKey | null; readonly picture: PictureRecord }[] {
     const { isRestricted, memberPictures, picture } = this.#current;

@@ -3,7 +3,7 @@ import type { PersonKey } from '../model.ts';
 import type { Roster } from '../record/roster.ts';
 import { MEMBER_COLOURS } from './limits.ts';
 
-/** Pending admissions come last, by their ids: they reach the peers in different orders. */
+/** Pending admissions come last, sorted by record id, because their arrival order differs between peers. */
 export function memberColoursOf(
   roster: Pick<Roster, 'admittedDevices' | 'personOf'>,
 ): ReadonlyMap<PersonKey, number> {

@@ -21,7 +21,7 @@ export interface PictureFile {
 
 /** A change of the group info. group-info.ts has the permissions. */
 export type InfoChange =
-  /** `author` wrote the message. A peer without a view needs it to recognise the deletion that ends the pin. */
+  /** `author` wrote the pinned message. A peer that keeps no conversation view needs it to recognise the deletion that ends the pin. */
   | { readonly verb: 'pin'; readonly message: MessageId; readonly author: PersonKey }
   | { readonly verb: 'unpin'; readonly message: MessageId }
   /** An empty text removes the description. */

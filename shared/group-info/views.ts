@@ -1,4 +1,4 @@
-/** The group info and members' pictures in a peer's status. Part of model.ts, whose aliases it can't import. */
+/** Types for the group info and members' pictures in a peer's status. model.ts imports them, so they can't use its type aliases. */
 
 /** Who made a change, and when by their clock, milliseconds since 1970. */
 export interface Attribution {

@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../result.ts';
 import { type LinkKind, linkQueriesIn } from './link-text.ts';
 import { type InvitePeople, parseInvitePeople } from './people.ts';
 
-// Every platform has it, but shared/ is compiled with only the language's own types.
+// `URLSearchParams` is a global on every platform, but shared/ is compiled with only the ECMAScript types.
 declare const URLSearchParams: new (query: string) => {
   get: (name: string) => string | null;
   getAll: (name: string) => string[];

@@ -1,6 +1,6 @@
 /** Validates the site's address that the user has entered in the settings. */
 
-// Every platform has it, but shared/ is compiled with only the language's own types.
+// `URL` is a global on every platform, but shared/ is compiled with only the ECMAScript types.
 declare const URL: {
   new (text: string): { readonly href: string };
   canParse: (text: string) => boolean;

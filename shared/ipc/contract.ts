@@ -117,7 +117,7 @@ export interface GroupCard {
   readonly isDirect?: true;
   /** Only for a direct chat. */
   readonly colours?: ChatColours;
-  /** For a direct chat: the user's first texts that were sent along with the invitation, through the shared group. */
+  /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
@@ -282,7 +282,7 @@ export interface DirectChatView extends ChatFace {
   /** The group where it began. */
   readonly group: GroupRef;
   readonly own: ChatFace;
-  /** The other person's first texts, which came with the invitation. Shown until the chat is open on this device. */
+  /** The other person's first messages, which came with the invitation. Shown until the chat is open on this device. */
   readonly texts: readonly FirstText[];
 }
 

@@ -27,8 +27,8 @@ export interface DeviceView {
   /** The devices that the listed device has linked, transitively. Never includes the local device. */
   readonly descendants: readonly DeviceId[];
   /**
-   * The user has confirmed the device: by linking it with this device, on the device that linked this one, or by keeping it at
-   * a retirement.
+   * The user has confirmed the device: by linking it, either here or on the device that linked this one, or by choosing to keep it
+   * when retiring other devices.
    */
   readonly isVouched: boolean;
   /** The number of the device's invites that are still usable. */

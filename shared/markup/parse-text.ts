@@ -25,7 +25,7 @@ export function parseText(text: string): readonly TextNode[] {
   return hasSpoiler(text) ? parseWithSpoilers(text) : parseBlocks(text);
 }
 
-/** The words of each spoiler are parsed on their own, so no other markup can reach into one and uncover it. */
+/** Each spoiler's content is parsed separately, so that markup which starts outside a spoiler cannot extend into it and reveal it. */
 function parseWithSpoilers(text: string): readonly TextNode[] {
   const runs = splitAtSpoilers(text);
   const hidden = runs.filter((_, index) => index % 2 === 1).values();

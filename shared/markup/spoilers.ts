@@ -1,6 +1,6 @@
 /**
- * Spoilers in a stored text: `||` U+2063, the hidden words, U+2064 `||`. The invisible marks tell a spoiler from bars
- * that are just text, so no text of an earlier version has one, and an older app shows `||words||`. Pure.
+ * Spoilers in a stored message: `||` U+2063, the hidden text, U+2064 `||`. The invisible characters distinguish a spoiler from a
+ * literal `||`, so no message written by an older app contains one, and an older app shows `||words||`. Pure.
  */
 
 export const SPOILER_OPEN = '||\u2063';
@@ -9,7 +9,7 @@ const SPOILER_CLOSE = '\u2064||';
 /** A spoiler without its closing mark ends with its line, so truncating a text uncovers nothing. */
 const SPOILER = /\|\|\u2063([^\n\r\u2064]*)(?:\u2064\|{0,2})?/gu;
 
-/** Stands for a spoiler where it cannot be revealed. The word is the same in all languages of the app. */
+/** Replaces a spoiler where the user cannot reveal it. The word is the same in all languages of the app. */
 export const CONCEALED = '[Spoiler]';
 
 export function hasSpoiler(text: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * Turns a typed text into the stored one. Spoilers and bullets are decided here, once, and not by the parser: so a
- * stored text keeps its look in every version, and one with plain `||` or `- ` stays as it is. Pure.
+ * Converts the text that a user typed into its stored form. Spoilers and bullet lists are detected here, once, and not by the
+ * parser. So a stored message renders the same in every version, and one with a literal `||` or `- ` stays as it is. Pure.
  */
 import { asSpoiler, withoutSpoilerMarks } from './spoilers.ts';
 
@@ -14,13 +14,13 @@ const LITERAL = [
   String.raw`https?://\S+`,
 ].join('|');
 
-/** Opening bars must touch their words: `a || b || c` has no spoiler. */
+/** No whitespace may follow the opening `||`, so `a || b || c` has no spoiler. */
 const TYPED_SPOILER = new RegExp(
   String.raw`${LITERAL}|\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
   'gmu',
 );
 
-/** Words on one line between two single marks, at the boundaries at which markdown.ts accepts a delimiter. */
+/** Matches `*text*` and `~text~` within one line, at the boundaries at which markdown.ts accepts a delimiter. */
 const SINGLE_MARKS = (['*', '~'] as const).map((mark) => {
   const other = mark === '*' ? '~' : '*';
   const opening = String.raw`(?<=^|[\s("'“‘«—–_${other}])[${mark}](?![\s.,;:!?)\]}>"'”’»…/\\])`;
@@ -38,7 +38,7 @@ const TYPED_LIST = new RegExp(
 /** The quote and list markers of a line, and the rest of it. */
 export const LINE_PARTS = /^((?:>+ )*[ \t]*(?:(?:[-*+•]|\d{1,9}[.)]) +)?)([^]*)$/u;
 
-/** `before` is the stored text that an edit replaces. Its plain bars and dashes stay plain. */
+/** `before` is the stored text that an edit replaces. A literal `||` or list dash in it is not converted. */
 export function storedText(typed: string, before = ''): string {
   const listed = replaceGroup(withoutSpoilerMarks(typed), TYPED_LIST, 'items', (items) =>
     withBullets(items, before),
@@ -49,8 +49,8 @@ export function storedText(typed: string, before = ''): string {
 }
 
 /**
- * Rewrites WhatsApp's `*bold*` and `~struck~` as the Markdown that every version shows so. Those in `before`, the stored
- * text that an edit replaces, keep their meaning.
+ * Rewrites WhatsApp-style `*bold*` and `~struck~` to `**bold**` and `~~struck~~`, which every version renders that way. Spans that
+ * already occur in `before`, the stored text that an edit replaces, are left unchanged.
  */
 export function withDoubledMarks(typed: string, before = ''): string {
   return SINGLE_MARKS.reduce((text, { mark, pattern }) => {
@@ -68,7 +68,7 @@ function withBullets(items: string, before: string): string {
   return items.replaceAll(/^([ \t]*)[-*]/gm, '$1•');
 }
 
-/** The markers of the following lines stay outside, so that a quote or a list goes on. */
+/** Marks each line as a spoiler. The quote and list markers of continuation lines stay outside, so that the quote or list continues. */
 function hidden(words: string): string {
   return words
     .split('\n')

@@ -37,7 +37,7 @@ export interface ConnectedPeer {
   readonly nonce: number;
 }
 
-/** A member that never asks for a vote, as its record names it. */
+/** A non-voting member, as declared by its record in the log. */
 export interface Learner {
   readonly member: Member;
   /** The record is final, which binds the id to the key. No two final learners have the same id. */
@@ -50,7 +50,7 @@ export interface Checkpoint {
   readonly by: PeerKey;
   readonly seq: Seq;
   readonly hash: Uint8Array;
-  /** The promise in an earlier envelope of this peer itself; null for the envelopes of others. */
+  /** If this peer itself posted the envelope earlier, the promise that it held then; null for other peers' envelopes. */
   readonly promised: Epoch | null;
   /** The entries from this peer's commit index + 1 up to exactly `seq`; null if the host lacks some. */
   readonly run: { readonly prev: Position; readonly entries: readonly Entry[] } | null;

@@ -1,4 +1,4 @@
-/** The earlier records that a peer without the history needs to show the newest messages and to take part. */
+/** Selects the earlier records that a peer without the history needs in order to display the newest messages and participate. */
 import type { PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { type Payload, payloadOf } from './payload.ts';

@@ -301,7 +301,7 @@ function decodePayload(bytes: Uint8Array): Payload {
 
 /** The records about the group and its members. */
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
-  // Older apps know only the plain types, so those never link a device.
+  // Older apps know only INVITE and ADMISSION, so a record of those types must never link a device.
   const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
     (device !== undefined) === (type === DEVICE_INVITE || type === DEVICE_ADMISSION);
   switch (type) {

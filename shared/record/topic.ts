@@ -30,7 +30,7 @@ export interface Move {
   readonly topic: TopicId | null;
 }
 
-/** An operation on a topic. topics.ts has the permissions. */
+/** An operation on a topic. topic-directory.ts has the permissions. */
 export type TopicAction = { readonly topic: TopicId } & (
   | { readonly verb: 'open' | 'rename'; readonly name: string }
   | { readonly verb: 'close' | 'reopen' }

@@ -49,7 +49,7 @@ export type FolderKind =
   | 'old'
   /** An empty folder: a new key under the same id. */
   | 'empty'
-  /** A copy of another machine's that is up. */
+  /** A copy of the folder of another host that is still running. */
   | 'copied'
   /** No folder: the process has moved to another host, under another id. */
   | 'moved'

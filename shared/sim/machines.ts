@@ -309,7 +309,7 @@ export abstract class SimCluster {
     if (host.replica === null) return;
     this.#tellLearners(host);
     this.give(host, { kind: 'tick', wall: this.wall(host) });
-    // A machine that is up refuses a dial at once, if its process is not.
+    // If a machine is up but its process is not running, a dial to it is refused at once.
     for (const { id, machineUp, running } of this.hosts) {
       if (machineUp && !running) this.give(host, { kind: 'unreached', peer: id });
     }
@@ -471,7 +471,8 @@ export abstract class SimCluster {
     const leading = host.led;
     const inspection = replica.inspect();
     this.checkers.afterEvent(host, inspection);
-    // Entries truncated in this turn were still in the log when their successors got a position.
+    // Skip the provisional-order check after a truncation: the truncated entries were still in the log when their successors got a
+    // position.
     const hasCut = ready.write?.ops.some(({ kind }) => kind === 'cut') === true;
     for (const event of hasCut ? [] : ready.events) {
       if (event.kind === 'provisional')
@@ -646,7 +647,7 @@ function isReplacedAt({ from, to, pair }: NetworkDirection): boolean {
   return (to.links.get(from.id)?.pair ?? pair) !== pair;
 }
 
-/** Orders the events so that a process handles all others of its last turn before it exits. */
+/** Sorts the events that end the process last, so that it handles all other events before it exits. */
 function inOrder(events: readonly CoreEvent[]): readonly CoreEvent[] {
   if (events.length < 2) return events;
   const ends = ({ kind }: CoreEvent): number =>

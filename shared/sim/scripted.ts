@@ -52,7 +52,7 @@ const STILL: SimOptions = {
 
 /** A stub for `Random`: minimum latencies, as much as possible survives a failure, and no random faults. */
 class NoChance extends Random {
-  /** Twice the number of the next process: each draws its nonce and the seed of its core. */
+  /** Twice the number of the next process, because each process draws two values: its nonce and its core's seed. */
   #next: number;
 
   constructor(id: PeerId) {

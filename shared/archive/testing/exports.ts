@@ -119,7 +119,7 @@ function fields(...all: readonly (readonly [number, number])[]): Buffer {
   );
 }
 
-/** As a phone streams it: only the central directory has the sizes. */
+/** Builds a ZIP file as a phone streams it: only the central directory has the entries' sizes. */
 export function zipOf(files: readonly Packed[], isZip64 = false): Uint8Array {
   const [parts, listed]: [Uint8Array[], Uint8Array[]] = [[], []];
   const narrow = (value: number) => [4, isZip64 ? 0xff_ff_ff_ff : value] as const;

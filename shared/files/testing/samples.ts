@@ -103,7 +103,7 @@ export function webpOfSize(
 export function gif(frames = 1): string {
   const blocks = (content: string): string => `${String.fromCharCode(content.length)}${content}\0`;
   const frame = `!\xf9${blocks(zeros(4))},${zeros(4)}\x28\0\x1e\0\0\x02${blocks(PIXELS)}`;
-  // XMP is not cut into blocks. A falling ramp after it leads every reader to the end.
+  // XMP is not split into sub-blocks. Its trailer of descending byte values makes any sub-block reader land on the terminator.
   const ramp = Array.from({ length: 256 }, (_, i) => String.fromCharCode(255 - i)).join('');
   const xmp = `!\xff\vXMP DataXMP<x>${PLACE}</x>\x01${ramp}\0`;
   const loop = `!\xff\vNETSCAPE2.0${blocks('\x01\0\0')}`;

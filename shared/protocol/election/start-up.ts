@@ -1,6 +1,6 @@
 /**
- * A process that has just started hears no peer, which says nothing about the group. Until it has tried the members
- * that it knows, it does not conclude that it lacks a quorum (E21).
+ * Start-up grace period. A process that has just started has no connections yet, which says nothing about the group. So it does not
+ * conclude that it lacks a quorum until it has dialled the members that it knows (E21).
  */
 import { addressesToDial } from '../membership/addresses.ts';
 import type { ReplicaState } from '../state.ts';

@@ -274,7 +274,7 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
   const newcomers = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
-  // A learner adds only its successor: in a set of three, an older leader would keep it for good (E13).
+  // A learner adds only its successor: in a voter set of three, a leader of an older version would never remove the learner (E13).
   const next = withNewcomers(s, old, s.isLearner && old.length > 1 ? [] : newcomers);
   for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) noteGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);

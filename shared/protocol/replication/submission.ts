@@ -166,7 +166,7 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
 export function orderOwn(s: ReplicaState): void {
   const open = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];
   if (s.orderBacklog !== undefined) {
-    // No disk lookup may overtake this order. None is needed: the predecessors are held (I11).
+    // Ordered without disk lookups, whose results could change this order. None is needed: this peer holds the predecessors (I11).
     const backlog = [...open, ...s.orderBacklog([...s.pending.sendable()])];
     for (const message of backlog) orderAttached(s, message);
     return;
@@ -242,7 +242,7 @@ function wantLimitOf(s: ReplicaState, id: PeerId): number {
   return peer === undefined || isStranger(s, peer) ? STRANGERS_WANTED_MAX : Infinity;
 }
 
-/** The peer is in no voter set known here, and is no learner (L3). */
+/** The peer is in no voter set known here, and is not a learner (L3). */
 function isStranger(s: ReplicaState, peer: PeerState): boolean {
   return !isKnownVoter(s, peer) && !isFinalLearner(s, peer.key);
 }

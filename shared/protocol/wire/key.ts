@@ -20,7 +20,7 @@ const CODE = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
  */
 const last = { text: '', bytes: new Uint8Array(KEY_BYTES) };
 
-/** Writes the bytes of `text` at `at`; false, with the bytes undefined, if it is no key. */
+/** Writes the bytes of `text` at `at`. Returns false if it is not a valid key; the bytes written are then unspecified. */
 export function writeKey(text: string, bytes: Uint8Array, at: number): boolean {
   if (text !== last.text) {
     last.text = '';

@@ -1,4 +1,7 @@
-/** The learners of a randomised run behave like browsers: they arrive in crowds, freeze for hours, and are erased. */
+/**
+ * Makes the learners (non-voting members) of a randomised run behave like browser peers: they join in batches, are suspended for
+ * hours, and lose their storage.
+ */
 import { Random } from '../../random.ts';
 import { Disk } from '../disk.ts';
 import { type Host, actor } from '../host.ts';
@@ -39,7 +42,7 @@ export class SimBrowsers {
     const [sim, random] = [this.#sim, this.#random];
     const { count, erases, freezes, gapMs } = this.#options;
     sim.queue.schedule(this.#next, sim.now + gapMs * 2 * random.unit() + 0.01);
-    // Known limit: a founder that is lost before it has handed over its vote takes the quorum with it.
+    // Known limit, so founders are spared: losing a founder before it has handed over its vote also loses the quorum.
     const learners = sim.hosts.filter(
       ({ folder, isLearner, running, self }) =>
         isLearner && running && folder === 'own' && !sim.checkers.isFounder(self.key),
@@ -72,7 +75,7 @@ export class SimBrowsers {
     }
   }
 
-  /** The host's clocks have advanced by hours. */
+  /** Resumes a suspended host, and advances its clocks by hours. */
   #thaw(host: Host): void {
     this.frozen.delete(host);
     if (host.state !== 'paused') return;
@@ -82,7 +85,7 @@ export class SimBrowsers {
     this.#sim.resume(host);
   }
 
-  /** Key and data are gone for good, and with them the messages that only this host had. */
+  /** Erases the host's key and data permanently, including the messages that only this host had. */
   #erase(host: Host): void {
     const sim = this.#sim;
     sim.coverage.erased++;

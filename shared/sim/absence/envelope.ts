@@ -1,4 +1,4 @@
-/** What a simulated host posts to the mailbox, and the inputs that a reader makes of it. */
+/** The envelope that a simulated host posts to the mailbox, and its conversion into inputs for the receiving replica. */
 import type { Checkpoint } from '../../protocol/ready.ts';
 import {
   type ChainHash,
@@ -15,7 +15,7 @@ import type { Host } from '../host.ts';
 export interface Envelope {
   readonly from: Member;
   readonly promised: Epoch;
-  /** The signer of the checkpoint, which names the last of `log`. */
+  /** The signer of the checkpoint, which refers to the last entry of `log`. */
   readonly by: PeerKey;
   readonly hash: Uint8Array | null;
   /** The sender's final entries, from entry 1 on. */
@@ -41,7 +41,7 @@ export function messagesAmong(entries: readonly Entry[]): readonly Message[] {
   return entries.filter(({ kind }) => kind === 'message').map(messageOf);
 }
 
-/** The same envelope with another last entry. With a signer, the checkpoint names the false entry too. */
+/** A copy of the envelope with its last entry altered. If `by` is given, that key signs a checkpoint over the altered entry. */
 export function forged(envelope: Envelope, chainHash: ChainHash, by: PeerKey | null): Envelope {
   const [before, last] = [envelope.log.at(-2), envelope.log.at(-1)];
   if (before === undefined || last === undefined) return envelope;

@@ -1,6 +1,6 @@
 /**
- * Learners in the simulator. In the app a signed record says who is one; here a table maps message ids to learners, and
- * a host knows those whose messages it holds.
+ * Tracks the learners (non-voting members) in the simulator. In the app a signed record declares a learner; here a table maps
+ * message ids to learners, and a host knows the learners whose messages it holds.
  */
 import type { Learner } from '../../protocol/ready.ts';
 import type { Member, MessageId, PeerId, PeerKey } from '../../protocol/types.ts';
@@ -9,9 +9,9 @@ import type { SimCluster } from '../machines.ts';
 
 export class LearnerRecords {
   readonly #records = new Map<MessageId, Member>();
-  /** What each process was told last, as text. */
+  /** The learners last reported to each process, serialised for comparison. */
   readonly #lastReported = new Map<number, string>();
-  /** For each process, the number of records when it last had all of them final. Spares the search after each event. */
+  /** For each process, the record count at which all records were last final there. Avoids scanning the records after each event. */
   readonly #allFinal = new Map<number, number>();
 
   note(id: MessageId, learner: Member): void {

@@ -1,6 +1,6 @@
 /**
- * The mailbox of a randomised run. Hosts post what is on their disks, and envelopes arrive late, twice, out of order,
- * in part, forged or never. It also keeps the hosts of a group that rarely meets from connecting.
+ * The simulated mailbox of a randomised run. Hosts post the contents of their disks, and envelopes are delayed, duplicated,
+ * reordered, partly delivered, forged or lost. It also blocks connections in runs whose hosts are rarely online together.
  */
 import type { Message, MessageId, PeerKey } from '../../protocol/types.ts';
 import { Random } from '../../random.ts';
@@ -18,7 +18,7 @@ interface Delivery {
 
 /** The key of a peer that no voter set has. */
 const OUTSIDER = memberFor(999_999, 0).key;
-/** Probability per turn that a group that rarely meets does so, and that it parts again. */
+/** With `meets: 'rarely'`, the probabilities per turn that the hosts become able to connect, and that they are separated again. */
 const MEETS = 0.01;
 const PARTS = 0.05;
 
@@ -43,12 +43,15 @@ export class SimMailbox {
     sim.queue.schedule(this.#next, 0);
   }
 
-  /** True if these two hosts can't connect now. In a group that never meets, that concerns the first host only. */
+  /** True if these two hosts can't connect now. With `meets: 'never'`, only the first host is isolated. */
   keepsApart({ a }: HostPair): boolean {
     return this.#isApart && (this.#options.meets === 'rarely' || a.index === 0);
   }
 
-  /** Mail stays unreliable. Only a group that never meets goes on posting, and stays apart until {@link meet}. */
+  /**
+   * Mail stays unreliable after faults are healed. Only with `meets: 'never'` do the hosts keep posting, and the first host
+   * stays isolated until {@link meet}.
+   */
   heal(gone: ReadonlySet<PeerKey>): void {
     this.#isHealed = true;
     this.#detached.clear();
@@ -90,7 +93,7 @@ export class SimMailbox {
     const up = sim.hosts.filter(({ state }) => state === 'up');
     if (up.length === 0) return;
     const host = random.pick(up);
-    // Known limit: an old copy that catches up by mail is no longer recognised as one.
+    // Known limit: a host restored from an old copy of its data is no longer detected as rolled back once it catches up by mail.
     if (host.folder === 'own') {
       if (!this.#isHealed || this.#isApart) this.#post(host);
       this.#read(host);
@@ -152,7 +155,7 @@ export class SimMailbox {
 
   #open(host: Host, envelope: Envelope): void {
     const [sim, random] = [this.#sim, this.#random];
-    // Without a checkpoint that the reader believes, final entries count as pending.
+    // Unless the reader trusts the checkpoint, it treats the messages of final entries as pending.
     const final = envelope.log.slice(Math.max(0, host.delivered - random.below(30)));
     const all = [...messagesAmong(final), ...envelope.messages];
     sim.hear(host, all);

@@ -1,15 +1,15 @@
-/** Simulated Nostr relays: they filter by an event's own time, expire, page, limit the rate, and fail. */
+/** Simulated Nostr relays. They filter by an event's `created_at`, expire events, paginate, rate-limit and fail. */
 import type { StoredEvent } from '../../mailbox/cursors.ts';
 import type { LetterFacts } from '../../mailbox/machine.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
 
-/** A strict relay refuses events that are further ahead. */
+/** A strict relay rejects events whose timestamp is further in the future than this. */
 const AHEAD_MS = 15 * 60_000;
 const PAGE_EVENTS = 5;
 
 export interface SimEvent extends StoredEvent {
-  /** The true time of its post. */
+  /** When the event was posted, in simulated time, without the author's clock skew. */
   readonly postedAt: number;
   readonly sealedFor: readonly PeerKey[];
   /** Null for a join request. */
@@ -39,7 +39,7 @@ export class SimRelay {
     return dropped;
   }
 
-  /** The events of some authors and tags, each from its own time on, the newest first. */
+  /** The matching events in pages, newest first. `since` maps each requested author or tag to its earliest timestamp. */
   pages(since: ReadonlyMap<string, number>): readonly (readonly SimEvent[])[] {
     const matches = ({ author, createdAt, tag }: SimEvent): boolean =>
       createdAt >= Math.min(since.get(author) ?? Infinity, since.get(tag ?? '') ?? Infinity);

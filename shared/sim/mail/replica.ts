@@ -1,4 +1,4 @@
-/** What a simulated device has stored. Consensus is left out: at most one device numbers, alone. */
+/** The stored state of a simulated device. Consensus is not modelled: at most one device assigns sequence numbers, on its own. */
 import type { Device } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Member, Message } from '../../protocol/types.ts';

@@ -1,10 +1,10 @@
 /**
- * One seeded schedule of a group that lives by mail: short visits, absences of weeks, newcomers, removals, wrong clocks, and
- * relays that fail or are replaced. The checkers name what was broken:
+ * One seeded run of a group that communicates only through the mailbox: short online sessions (visits), absences of weeks,
+ * newcomers, removals, clock skew, and relays that fail or are replaced. A failure names the violated property:
  *
- * - `left-for`: a device did not get a record that was claimed to be left for it, although the relays had lost nothing since.
- * - `unposted`: the count is 0 for an act that no relay has, or stays above 0 with all relays at hand.
- * - `welcomes`: a welcome was posted while the poster could see a new one.
+ * - `left-for`: a device did not receive a record reported as stored for it, although the relays had lost nothing since.
+ * - `unposted`: the count of unposted records misses one that no relay has, or stays above 0 with all relays reachable.
+ * - `welcomes`: a welcome was posted although the poster could see a recent one for the same newcomer.
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
 import { DAY_MS, HOUR_MS } from '../../durations.ts';
@@ -17,14 +17,14 @@ import { MailWorld, type SimDevice } from './world.ts';
 
 const DEVICES_MAX = 6;
 const VISITS = 25;
-/** At the end, everybody visits once a day for at most this many days. */
+/** The final, fault-free phase lasts at most this many days. Every device comes online once a day. */
 const CALM_DAYS = 12;
 const STEPS_MAX = 2_000;
 
 export interface MailOutcome {
   readonly failure: string | null;
   readonly records: number;
-  /** The claims that were held against a visit. */
+  /** The number of delivery claims (`leftFor`) that were checked when their recipient came online. */
   readonly claims: number;
 }
 
@@ -46,10 +46,10 @@ class Schedule {
   readonly world: MailWorld;
   claims = 0;
   #isCalm = false;
-  /** The devices of which a relay has lost a letter. */
+  /** The devices that have posted a letter which a relay then lost. */
   readonly #silenced = new Set<PeerKey>();
 
-  /** Removed devices visit no more, and their records need not arrive. */
+  /** Removed devices never come online again, and their records need not be delivered. */
   readonly #removed = new Set<PeerKey>();
 
   constructor(world: MailWorld) {
@@ -87,7 +87,7 @@ class Schedule {
     const devices = this.#members;
     const records = this.world.records.filter(({ author }) => !this.#removed.has(author));
     this.#isCalm = true;
-    // A clock that is ahead would be refused by strict relays for good.
+    // Strict relays would keep rejecting the events of a device whose clock is ahead.
     for (const device of devices) device.offsetMs = Math.min(0, device.offsetMs);
     const lacking = (): SimDevice | undefined =>
       devices.find(
@@ -150,7 +150,10 @@ class Schedule {
       throw new Broken('unposted: a new record is not counted');
   }
 
-  /** Removes an absent newcomer that has admitted and removed nobody. Without one, a removal is only a control record. */
+  /**
+   * Picks and removes an offline newcomer that has neither admitted nor removed anyone. If there is none, the removal record has no
+   * target and is just a control record.
+   */
   #remove(visit: Visit, present: readonly SimDevice[]): Member | undefined {
     const { records, relays, subjects } = this.world;
     const gone = this.#members.find(
@@ -197,7 +200,7 @@ class Schedule {
     const { devices } = visit.device.replica;
     const isRival = (one: SimEvent): boolean =>
       one.tag === tag && devices.has(one.author) && time - one.postedAt < HOUR_MS;
-    // Only a relay with the newcomer's newest request is known to be in its link.
+    // Only a relay that holds the newcomer's latest join request is known to be listed in its invite link.
     const read = visit.links.map(({ relay }) => relay.events);
     const [request] = read
       .flat()

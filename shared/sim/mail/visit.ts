@@ -1,4 +1,7 @@
-/** One run of a simulated device. It is a host of the mailbox's state machine, as `MailService` is, without sealing and signing. */
+/**
+ * One online session of a simulated device. Like `MailService`, it drives the mailbox's state machine, but without encryption and
+ * signatures.
+ */
 import { must } from '../../assert.ts';
 import { DAY_MS } from '../../durations.ts';
 import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
@@ -30,7 +33,7 @@ export interface Link {
 export class Visit {
   readonly device: SimDevice;
   readonly machine: MailMachine;
-  /** The relays that can be reached, whether or not it uses them. */
+  /** The reachable relays, including those that the device does not use. */
   readonly #reachable: readonly Link[];
   readonly #world: MailWorld;
   readonly #tokens = new Map<SimRelay, TokenBucket>();
@@ -123,7 +126,7 @@ export class Visit {
     this.machine.deliveries.committed(entry);
   }
 
-  /** Fetches and applies, until the mail names no further author. */
+  /** Fetches and applies events, until they reveal no new author to subscribe to. */
   read(): void {
     do {
       this.#number();
@@ -241,7 +244,7 @@ export class Visit {
     }
   }
 
-  /** Posts one event if one is due and a relay has a token. Returns the time at which to try again. */
+  /** Posts one event if one is due and a relay's rate limit allows it. Returns the time at which to try again. */
   step(isFlushing: boolean): number {
     const { monotonic, wall } = this.now;
     const ready = (urls: readonly string[]): readonly SimRelay[] =>
@@ -324,7 +327,7 @@ export class Visit {
     };
   }
 
-  /** Posts as the pool does: to two relays, and to a further relay for each that refuses. */
+  /** Posts an event like the real relay pool: to two relays, trying one more for each that rejects it. */
   #post(
     targets: readonly SimRelay[],
     part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,

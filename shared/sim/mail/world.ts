@@ -1,4 +1,4 @@
-/** The relays, the true time and the devices of one schedule of the mail simulation. */
+/** The shared state of one run of the mail simulation: the relays, the devices, and the true time, without any clock skew. */
 import { freshState, type MailState, RETENTION_MS } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey } from '../../model.ts';
 import type { Member, Message } from '../../protocol/types.ts';
@@ -10,14 +10,14 @@ export interface SimDevice {
   readonly member: Member;
   readonly replica: SimReplica;
   readonly state: MailState;
-  /** What its clock adds to the true time. */
+  /** The device's clock skew: its clock minus the true time. */
   offsetMs: number;
   last: MessageId | null;
   /** When the device last asked to join, on its own clock. */
   requestedAt: number;
   /** The true time at which it was invited, and the relays in its link. */
   readonly link: { readonly madeAt: number; readonly relays: readonly string[] };
-  /** The records that another device has claimed to have left for it. */
+  /** The records that another device has reported as stored on the relays for this one. */
   readonly promised: Set<MessageId>;
 }
 
@@ -37,7 +37,7 @@ export class MailWorld {
   readonly devices: SimDevice[] = [];
   readonly records: Message[] = [];
   readonly subjects = new Map<MessageId, Member>();
-  /** Whether the first device numbers the records. Otherwise all stay pending, as in a group of phones. */
+  /** Whether the first device assigns sequence numbers. Otherwise all records stay pending, as in a group of phones. */
   readonly hasVoter: boolean;
   readonly hasWrongClocks: boolean;
   time = 1_800_000_000_000;
@@ -59,7 +59,7 @@ export class MailWorld {
     return this.choices.at(-1)?.relays ?? this.firstRelays;
   }
 
-  /** Makes this record a choice that replaces one relay, or all. */
+  /** Registers this record as a new choice of relays, which replaces either one relay or all of them. */
   replaceRelays(record: Message): void {
     const before = this.#newestRelays;
     const kept = this.random.chance(0.5) ? before.slice(1) : [];
@@ -109,7 +109,7 @@ export class MailWorld {
     this.voidClaims(relay.drop(isDropped));
   }
 
-  /** A claim holds while the relays keep what they had when it was made. */
+  /** Cancels the delivery claims for the recipients of lost events: a claim holds only while the relays keep the events they had then. */
   voidClaims(lost: readonly SimEvent[]): void {
     const keys = new Set<PeerKey>(lost.flatMap(({ sealedFor }) => sealedFor));
     for (const { member, promised } of this.devices) if (keys.has(member.key)) promised.clear();

@@ -1,4 +1,7 @@
-/** The checkers of the persons' simulation. Each throws an error that starts with the name of the broken property. */
+/**
+ * Invariant checkers for the simulation of persons with several devices. Each throws an error that starts with the name of the
+ * violated property.
+ */
 import type { PeerKey, PersonKey } from '../../model.ts';
 import type { Row } from '../../view/row.ts';
 import type { Model } from './model.ts';

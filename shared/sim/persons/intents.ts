@@ -1,4 +1,4 @@
-/** What the simulated devices mean to do, and the records that they write for it. */
+/** The actions that the simulated devices intend, and the records that encode them. */
 import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
 import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { encodeEdit, encodeList, encodeReaction } from '../../record/contents.ts';

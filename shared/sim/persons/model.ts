@@ -123,7 +123,7 @@ export class Model {
     }
   }
 
-  /** A record that follows the first use of an ordinary invite reopens it, as in released apps. */
+  /** If an ordinary invite's record arrives after the invite's first use, it reopens the invite, as it does in released apps. */
   #record(invite: Invite): void {
     const { isEnded = false, used = 0 } = this.#tickets.get(invite) ?? {};
     if (isEnded && invite.device !== undefined) return;

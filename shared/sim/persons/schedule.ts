@@ -1,7 +1,8 @@
 /**
- * One seeded schedule of persons with several devices. Devices link, retire, remove, pick and edit in two halves of a
- * network, honestly or not, and three observers derive the group from what reaches them. Consensus is a given here: one
- * half appends its records to the log, in any order that keeps each author's. The core's simulator covers that part.
+ * One seeded run of the simulation of persons with several devices. Honest and dishonest devices link, retire, remove, pick and
+ * edit on the two sides of a network partition, and three observers derive the group's state from the records that reach them.
+ * Consensus is assumed here, since the core's simulator covers it: one side appends its records to the log, in any order that
+ * preserves each author's order.
  */
 import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
 import { idOf, keyOf } from '../../protocol/testing/entries.ts';
@@ -26,7 +27,7 @@ const ENTRY = {
 } as const;
 const INVITE_KINDS: readonly (DeviceInviteKind | null)[] = [null, null, 'link', 'link', 'recovery'];
 
-/** Each kind occurs as often as it is to be drawn. */
+/** The kinds of action, each repeated according to its weight, so that a uniform pick is a weighted one. */
 const KINDS = Object.entries({
   invite: 5,
   admit: 9,
@@ -49,7 +50,7 @@ const KINDS = Object.entries({
 export interface PersonsOutcome {
   /** The broken property; null if all have held. */
   readonly failure: string | null;
-  /** What the final log has achieved. */
+  /** Coverage counters, taken from the final log. */
   readonly linked: number;
   readonly retired: number;
   readonly removed: number;
@@ -169,7 +170,7 @@ class Schedule {
     }
   }
 
-  /** A key may come again with another invite, also with another person's. */
+  /** A key may be admitted again with another invite, even with another person's. */
   #admission(invite: Invite): Intent {
     const random = this.#random;
     const fresh = KEYS[this.#active.length];
@@ -196,7 +197,7 @@ class Schedule {
     }
   }
 
-  /** An observer hears some pending records of its half, and in the half with the quorum some more of the log. */
+  /** Delivers to an observer some pending records from its side of the partition and, on the side with the quorum, more log entries. */
   #deliver(index: number): void {
     const [observer, random] = [this.#observers[index] as Observer, this.#random];
     const isCutOff = this.#cutOff.has(index);

@@ -76,7 +76,7 @@ export const FINDS: readonly Find[] = [
 
 const LETTERS = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
-/** Each three letters in a row that a text has within a word, as readers see letters. */
+/** All trigrams within the words of a text, counted in grapheme clusters. */
 export function partsOf(text: string): readonly string[] {
   return (text.replaceAll('\u00ad', '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).flatMap((word) => {
     const letters = Array.from(LETTERS.segment(word), ({ segment }) => segment);
