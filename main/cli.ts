@@ -123,7 +123,7 @@ function controlHandlersOf(
 
 /** Runs a subcommand that starts no peer and returns its exit code; null if the arguments name no such subcommand. */
 async function runSubcommand([name, ...others]: readonly string[]): Promise<number | null> {
-  // The verdict of these two goes to stdout even if it is negative.
+  // `verify` and `check` print their result to stdout even if it is a failure.
   if (name === 'verify') return printResult(await verifyFile(others[0]), process.stdout);
   if (name === 'check') return printResult(await runCheckCommand(others), process.stdout);
   // Imported lazily, so that a peer starts faster.
@@ -151,8 +151,8 @@ function withoutConversation(print: (line: string) => void): (line: string) => v
 }
 
 /**
- * A single-use invite link that is valid for a day, behind the URL of the page if there is one. Null while the peer cannot
- * create one.
+ * A single-use invite link that is valid for a day, prefixed with the web client's URL (`page`) if there is one. Null while the peer
+ * cannot create one.
  */
 async function inviteForOne(peer: Peer, page: string | null): Promise<string | null> {
   const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });

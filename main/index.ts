@@ -374,7 +374,7 @@ function openGroups(
   };
 }
 
-/** The page server for phones. It is off until it is needed. */
+/** The HTTP server that serves the web client to phones. It does not start until it is needed. */
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, log });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
@@ -382,7 +382,7 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
   return new PhonePages({ host, store, membersOf, log });
 }
 
-/** Null if the app stays out of every mailbox. Nothing is contacted until a group uses the supply. */
+/** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `RelaySupply`. */
 function relaySupplyFor(line: AppCommandLine, folder: string): RelaySupply | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;

@@ -23,7 +23,7 @@ export interface AppCommandLine {
   readonly bootstrap: readonly string[];
   /** URLs of mailbox relays that replace the default list. A malformed one is kept, and reported in `problems`. */
   readonly mailbox: readonly string[];
-  /** The same for file servers. */
+  /** URLs of file servers that replace the default list. Malformed ones are treated as in `mailbox`. */
   readonly fileServers: readonly string[];
   /** Stay out of every group's mailbox. */
   readonly noMailbox: boolean;

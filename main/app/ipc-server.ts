@@ -1,6 +1,6 @@
 /**
- * The main process's side of IPC: hands the renderer's requests to the router, and sends it events. Only the app's own
- * top frame may ask.
+ * The main process's side of IPC: passes the renderer's requests to the router, and sends events to the renderer. Requests are accepted
+ * only from the app's own top frame.
  */
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
 import type { RendererEvent } from '../../shared/ipc/contract.ts';

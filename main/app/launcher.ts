@@ -1,6 +1,6 @@
 /**
- * The first module of Electron's main process. Node compiles all static imports before it runs any, so only from here
- * can the worker threads load while the app does. Electron emits `ready` after this module has finished.
+ * The first module of Electron's main process. Node compiles all static imports before it runs any, so only this separate module can
+ * start the worker threads early enough to load in parallel with the app. Electron emits `ready` after this module has finished.
  */
 import { prestartWorker } from '../platform/workers/worker-thread.ts';
 

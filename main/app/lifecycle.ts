@@ -153,8 +153,8 @@ async function mayStopWaiting(
 }
 
 /**
- * Warns, once per group, that invited people cannot join while the app is closed; true if the user keeps it open.
- * Skipped if the question about unreplicated messages will be asked, which says the same.
+ * Warns, once per group, that invited people cannot join while the app is closed; true if the user keeps it open. Skipped if the
+ * confirmation about unreplicated messages will be shown, because that dialog gives the same warning.
  */
 async function staysOpenForInvitees(
   window: BrowserWindow,

@@ -7,7 +7,7 @@ import { app } from 'electron';
  */
 export function runNetworkServiceInProcess(): void {
   if (process.platform !== 'linux') return;
-  // The switch has one value, and the user's own features must stay in it.
+  // Setting `--enable-features` overwrites it, so keep the user's entries.
   const asked = app.commandLine.getSwitchValue('enable-features').split(',');
   const features = [...asked.filter((name) => name !== ''), 'NetworkServiceInProcess2'];
   app.commandLine.appendSwitch('enable-features', features.join());

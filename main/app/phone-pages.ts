@@ -1,7 +1,7 @@
 /**
- * Decides when the app's page server runs, and for which groups: from the moment the user asks for a group's QR code, and
- * after a restart while that group has browser members. The port is stored, because a browser keeps its key under the
- * page's origin.
+ * Decides when the page server (the HTTP server that serves the web client to phones) runs, and for which groups: from the moment the
+ * user asks for a group's QR code, and after a restart while that group has browser members. The port is persisted, because a browser
+ * stores its identity key per origin, and the origin includes the port.
  */
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
@@ -16,7 +16,7 @@ import type { AttachEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';
 
-/** Browsers refuse some ports, such as 6000 and 6665 to 6669, but none from here to 10079. */
+/** Browsers block some ports, such as 6000 and 6665 to 6669, but none between this one and 10079. */
 const FIRST_PORT = 8601;
 const EVERY_INTERFACE = '0.0.0.0';
 /** Delay before the stored port is tried again while another program has it, milliseconds. */
@@ -75,7 +75,7 @@ export class PhonePages implements GroupListener {
     return ok(this.#deps.host.url ?? '');
   }
 
-  /** A group may have opened: serves the page again for those that have browser members. */
+  /** Call when a group may have opened. Resumes serving the web client for the stored groups that have browser members. */
   onGroupsChanged(): void {
     const due = this.#stored.data.groups.filter(
       (group) => !this.#served.has(group) && this.#hasBrowserMembers(group),

@@ -1,4 +1,7 @@
-/** Decides which relays and file servers an app or a site may offer to its groups, from the command line and the environment. Pure. */
+/**
+ * Decides, from the command line and the environment, which Nostr relays and file servers the app or the website may offer to its
+ * groups. Pure.
+ */
 import { isFileServerUrl, normalizeFileServerUrl } from '../../shared/record/file-servers.ts';
 import { isRelayUrl } from '../../shared/record/mailbox.ts';
 
@@ -27,7 +30,7 @@ export function relaySourceOf(
   return sourceOf(namedIn(mailbox, env['LOCKSTEP_MAILBOX']), isRelayUrl);
 }
 
-/** The same with `LOCKSTEP_FILE_SERVERS`. The default servers apply only together with the default relays. */
+/** Like {@link relaySourceOf}, for `LOCKSTEP_FILE_SERVERS`. The default file servers are used only if the default relays are. */
 export function fileServerSourceOf(line: ServerOptions, env: Environment): ServerSource {
   const relays = relaySourceOf(line, env);
   const urls = namedIn(line.fileServers ?? [], env['LOCKSTEP_FILE_SERVERS']);
@@ -51,7 +54,7 @@ function namedIn(option: readonly string[], variable = ''): readonly string[] {
     : variable.split(',').map((url) => url.trim());
 }
 
-/** A malformed value means none: it must never fall back to the public servers. */
+/** A malformed value disables the servers: it must never fall back to the public defaults. */
 function sourceOf(urls: readonly string[], isUrl: (url: string) => boolean): ServerSource {
   if (urls.length === 0) return { kind: 'defaults' };
   return urls.every(isUrl) ? { kind: 'own', urls } : { kind: 'none' };

@@ -41,7 +41,7 @@ export interface ControlLogBatch {
   readonly entries: string;
   /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
-  /** The pending hidings. Older versions send and read only this field. */
+  /** The pending records by which admins hide messages. Older versions send and read only this field, not `pending`. */
   readonly hidings?: readonly ControlMessage[];
 }
 
@@ -212,7 +212,7 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
 export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
   const invite = await queryControlSocket(folder, 'invite');
   if (!invite.ok) return { code: 1, output: invite.error };
-  // A page's URL works in a browser, wherever the peer itself listens.
+  // A link to the web client works in a browser, whichever address the peer itself listens on.
   if (invite.value?.startsWith('http') === true) return { code: 0, output: invite.value };
   return invite.value === null
     ? { code: 1, output: 'This peer has not found its group yet.' }

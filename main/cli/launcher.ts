@@ -79,7 +79,7 @@ if (isNewEnough()) {
   if (process.env[LAUNCHER] === String(process.ppid)) {
     process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   }
-  // A subcommand prestarts no storage thread. For a peer it starts now, so that it loads in parallel with the program.
+  // A subcommand needs no prestarted storage thread. For a peer, start the thread now, so that it loads in parallel with the program.
   if (process.argv[2]?.startsWith('-') !== false) {
     (await import('../platform/workers/worker-thread.ts')).prestartWorker('storage-worker');
   }

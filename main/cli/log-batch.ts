@@ -51,7 +51,7 @@ function renamedInList(payload: Payload, from: string, to: string): Payload {
   return { ...payload, list: Object.fromEntries(fields) as List };
 }
 
-/** No export shows thumbnails. A voice message keeps its waveform, which marks it as one. */
+/** Drops the thumbnail, which no export shows. A voice message keeps its waveform, because that identifies it as a voice message. */
 function withoutThumbnail(message: PendingMessage): PendingMessage {
   const { payload } = message;
   if (payload.kind === 'link-preview')

@@ -4,7 +4,10 @@ import type { Logger } from '../peer/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
 import type { MailboxOptions } from '../peer/replica-host/peer-options.ts';
 
-/** `allowed` may be contacted even if they are not public. Imported lazily, so that a peer without a mailbox starts faster. */
+/**
+ * The URLs in `allowed` are exempt from the SSRF guard. The relay code is imported lazily, so that a peer without a mailbox starts
+ * faster.
+ */
 export async function openRelayPool(
   allowed: readonly string[],
   log: Logger,

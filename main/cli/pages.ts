@@ -1,4 +1,4 @@
-/** The headless peer's options `--pages` and `--pages-url`, and the page server that they start. */
+/** The headless peer's options `--pages` and `--pages-url`, and the HTTP server for the web client that they start. */
 import { fileURLToPath } from 'node:url';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../peer/logger.ts';
@@ -39,7 +39,7 @@ export async function servePages(
 ): Promise<Result<PageHost | null, string>> {
   if (option === undefined) return ok(null);
   const { at, publicOrigin } = option;
-  // Beside the program's folder, in dist/ and in the server package.
+  // The web client's folder is a sibling of the program's folder, both in dist/ and in the server package.
   const folder = fileURLToPath(new URL(/* @vite-ignore */ '../web', import.meta.url));
   const host = new PageHost({ folder, publicOrigin, log });
   const started = await host.start(at);

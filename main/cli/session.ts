@@ -61,7 +61,7 @@ export class HeadlessSession {
   #pendingFork: ForkRequest | null = null;
   /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
-  /** The roots of a group that has forked without this peer. */
+  /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
   #offeredFork: Uint8Array | null = null;
   #endingSince: number | null = null;
   #finish: (code: number) => void = () => {};

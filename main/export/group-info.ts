@@ -1,4 +1,4 @@
-/** The head of the readable exports: the description and the pins, and in the web page the pictures. */
+/** The header section of the plain text and HTML exports: the group's description and pinned messages, and in HTML the pictures. */
 import { pictureTypeOf } from '../../shared/group-info/picture-format.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
@@ -75,7 +75,7 @@ export async function pictureRulesOf({
   return rules;
 }
 
-/** Null stands for the group. */
+/** The CSS class for a member's picture, or for the group's picture if `of` is null. */
 export function pictureClassOf(of: PersonKey | null): string {
   return `of-${of ?? 'group'}`;
 }

@@ -18,8 +18,8 @@ export class LinkedAuthors {
   }
 
   /**
-   * Call for every entry in log order; the first one names the founder. Returns the author's person if the author is a
-   * linked device and still a member. Otherwise null, because released verifiers know no `person` field.
+   * Call for every entry in log order; the first entry's author is the founder. If the author is a linked device and still a member,
+   * returns the person who owns it. Otherwise returns null, because the verifiers of released versions don't know the `person` field.
    */
   take(entry: Entry): PersonKey | null {
     const isSigned = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);

@@ -39,8 +39,8 @@ export interface ExportableLog {
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
   /**
-   * The pending messages. A text without a valid signature is flagged as unsigned. Any other record is void if it is unsigned,
-   * or needs an admin and its author is not in `admins`.
+   * The pending messages. A chat message without a valid signature is flagged as unsigned. Any other record has no effect if it is
+   * unsigned, or if it requires admin rights and its author is not in `admins`.
    */
   readonly pending?: (admins: ReadonlySet<PeerKey>) => readonly PendingMessage[];
   /** The data folder, which has the pictures. */

@@ -261,7 +261,7 @@ export class HistoryChecker {
     }
   }
 
-  /** G4, first half: a message that was accepted has to become final. */
+  /** G4 (validity, see shared/protocol/README.md), first half: a message that was accepted has to become final. */
   #onAccepted(
     id: number,
     event: Extract<ObservedEvent, { event: 'accepted' }>,
@@ -287,7 +287,7 @@ export class HistoryChecker {
     if (isFinal) fault(`refused “${text.slice(0, 60)}”, which is final`);
   }
 
-  /** G2 within one process, then G1 or the rules for a new final entry. */
+  /** Checks G2 (total order without gaps) within one process, then G1 (agreement) or the rules for a new final entry. */
   #onFinal(cursor: ProcessCursor, entry: ObservedFinal, fault: (what: string) => void): void {
     if (cursor.due === null) fault(`told seq ${entry.seq} before it was ready`);
     else if (entry.seq !== cursor.due) fault(`told seq ${entry.seq} where ${cursor.due} was due`);
@@ -334,7 +334,7 @@ export class HistoryChecker {
     return known !== undefined && this.#isSame(known, entry);
   }
 
-  /** True if this still has a text although its deletion is final. */
+  /** True if this entry still has its text although its deletion is final. */
   hasDeletedText({ message, text }: ObservedFinal): boolean {
     const deletions = this.#sent.get(encodeDeletion(message)) ?? [];
     return text !== null && deletions.some(({ isFinal }) => isFinal);
@@ -344,7 +344,7 @@ export class HistoryChecker {
     return isSame(a, b) && (a.text === b.text || this.isDeletionRequested(a.message));
   }
 
-  /** G3, G5 and G6 for an entry that no peer has reported before. */
+  /** Checks G3 (integrity), G5 (author order) and G6 (one leader per epoch) for an entry that no peer has reported before. */
   #extend(entry: ObservedFinal, fault: (what: string) => void): void {
     const before = this.#canonical.get(entry.seq - 1);
     if (before !== undefined && compareEpochs(entry.epoch, before.epoch) < 0) {

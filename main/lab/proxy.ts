@@ -168,7 +168,7 @@ export class ChaosProxy {
     else this.#join(client, connect({ ...target, allowHalfOpen: true }));
   }
 
-  /** A connection made during a cut gets no answer, whichever direction is cut. */
+  /** Blackholes a connection that is opened while either direction is cut. */
   #swallow(client: Socket): void {
     client.resume();
     this.#keep({ ends: [client], pipes: [] });
@@ -190,7 +190,7 @@ export class ChaosProxy {
     }
   }
 
-  /** A socket that closes behind a cut goes unnoticed on the other side until the cut is healed. */
+  /** If a socket closes while its direction is blackholed, the other side does not see the close until the fault is removed. */
   #onClose(connection: Connection, failed: boolean): void {
     if (connection.ends.every(({ destroyed }) => destroyed)) this.#end(connection);
     else if (failed && !this.#swallows) this.#end(connection);

@@ -1,6 +1,6 @@
 /**
- * Tracks the seat race scenario, a list with one seat: which peers have picked it, and the result that each peer
- * reports.
+ * Tracks the seat race scenario, in which all peers compete for the only seat on a sign-up list: which peers have picked the seat, and
+ * the result that each peer reports.
  */
 import type { MessageId, PeerId, PeerKey, Seq } from '../../shared/model.ts';
 import { type ObservedFinal, PICK_REF } from './checker.ts';

@@ -35,7 +35,7 @@ export interface WebPage {
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** Most sites need one or two. */
+/** Most sites need only one or two redirects. */
 const REDIRECTS_MAX = 4;
 
 /** Delay before the next address is tried: many networks have broken IPv6. */

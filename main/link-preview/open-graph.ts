@@ -34,7 +34,10 @@ const TAGS = {
 
 const WANTED: ReadonlySet<string> = new Set(Object.values(TAGS).flat());
 
-/** Reads to the end of the head, and on into the body if the head has no title for sharing: some sites stream their tags there. */
+/**
+ * Reads to the end of `<head>`, and on into `<body>` if the head has no Open Graph or Twitter title: some sites stream their meta tags
+ * in the body.
+ */
 export async function readHead({ address, body, type }: WebPage): Promise<PageHead> {
   const parts: Uint8Array[] = [];
   let bytes = 0;

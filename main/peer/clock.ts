@@ -60,7 +60,7 @@ export class Alarm {
   }
 }
 
-/** Timeouts that end with their owner, and keep no process alive. */
+/** A set of timeouts that are cancelled when their owner closes, and that don't keep the process alive. */
 export class Timeouts {
   readonly #pending = new Set<Timer>();
   #isClosed = false;

@@ -1,4 +1,4 @@
-/** The syntax of IP addresses, with the verdicts of Node's `net.isIPv4` and `net.isIPv6`. */
+/** IP address syntax checks that give the same results as Node's `net.isIPv4` and `net.isIPv6`. */
 
 const OCTET = /^(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/;
 const HEX_GROUP = /^[\dA-Fa-f]{1,4}$/;

@@ -54,7 +54,10 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
   }
 }
 
-/** Like {@link readStateFile}, for a file written with `files.writeAtomically`, which a browser stores apart from its documents. */
+/**
+ * Like {@link readStateFile}, for a file written with `files.writeAtomically`. A browser stores such files separately from
+ * `files.documents`.
+ */
 export async function readLargeStateFile<Data>(
   options: StateFileOptions<Data>,
 ): Promise<StateFile<Data>> {
@@ -97,7 +100,7 @@ function damaged(
   return { kind: 'damaged', isSetAside, json, why, warning };
 }
 
-/** The damaged predecessors of a file, oldest first. Throws if one can't be read. */
+/** The paths of a file's earlier damaged versions (`NAME.damaged` and so on), oldest first. Throws if one can't be read. */
 export function setAsidePaths(path: string): readonly string[] {
   const paths: string[] = [];
   for (;;) {

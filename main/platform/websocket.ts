@@ -19,7 +19,7 @@ const UNSENT_BYTES_MAX = 4 * 1024 * 1024;
 /** How long a closing connection may take to send what is left. */
 const CLOSE_MS = 1_000;
 
-// Node gives up each of a host's addresses but the last after 250 ms, which is less than a round trip to a distant relay.
+// By default Node abandons each of a host's addresses except the last after 250 ms, less than a round trip to a distant relay.
 setDefaultAutoSelectFamilyAttemptTimeout(2_000);
 
 type Resolve = (host: string) => Promise<LookupAddress[]>;
@@ -44,7 +44,7 @@ export async function publicAddressesOf(
     : null;
 }
 
-/** Answers with the checked addresses, so that DNS rebinding can't swap them. */
+/** A `lookup` function that returns only the already checked addresses, so that DNS rebinding can't swap them. */
 export function pinnedLookup(addresses: LookupAddress[]): LookupFunction {
   const [{ address, family }] = addresses as [LookupAddress];
   return (_host, { all }, callback) => {

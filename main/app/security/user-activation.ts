@@ -16,7 +16,7 @@ const unusedSpace = new WeakMap<WebContents, number>();
 /** When the mouse button went down, while it is held. Users hold it on the microphone button while they speak. */
 const held = new WeakMap<WebContents, number>();
 
-/** Renderers that consumed the press while the button was down, so that its release is not another click. */
+/** Renderers whose mouse press was consumed while the button was still down. The release must not count as another click. */
 const spent = new WeakSet<WebContents>();
 
 /** Starts tracking clicks, taps, Enter and space in a renderer. */

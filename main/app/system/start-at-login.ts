@@ -31,8 +31,8 @@ export function startAtLogin(isOn: boolean, extraArgs: readonly string[], log: L
 }
 
 /**
- * Points an existing entry at this program: an update renames an AppImage. An entry that the user has removed or switched
- * off in the system's settings stays so.
+ * Updates an existing login entry to this program's path, because an update renames an AppImage. An entry that the user has removed or
+ * disabled in the system's settings is not restored.
  */
 export function renewStartAtLogin(
   extraArgs: readonly string[],

@@ -10,7 +10,7 @@ export function releaseUrlOf(resources: string): string | null {
   return /^url: (.+)\/download$/mu.exec(readResource(resources, SETTINGS))?.[1] ?? null;
 }
 
-/** The site of this build, which the packaging writes into its `package.json`; null if it has none. */
+/** This build's website URL, which the packaging step writes into `package.json`; null if it has none. */
 export function siteUrlOf(folder: string): string | null {
   const { site } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     readonly site?: string;

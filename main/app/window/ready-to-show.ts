@@ -1,4 +1,4 @@
-/** When a hidden window may be shown. */
+/** Decides when a window that was created hidden is ready to be shown. */
 import type { BrowserWindow } from 'electron';
 
 /** Calls `show` once, at the first paint or when the page has loaded: on Wayland a hidden window may never paint. */

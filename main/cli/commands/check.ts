@@ -1,4 +1,4 @@
-/** `lockstep check`: probes a peer's address, relays and file servers by their URLs, or those of a running peer's group. */
+/** `lockstep check`: probes a peer's address, or relays and file servers, given by URL or taken from a running peer's group. */
 import type { RelayProbe } from '../../../shared/mailbox/status.ts';
 import { formatAddress, parseAddress } from '../../peer/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';

@@ -10,7 +10,7 @@ export interface SubcommandResult {
   readonly note?: string | null;
 }
 
-/** `positional` is the first such argument, or empty; `others` is the rest of the command line. */
+/** `positional` is the first positional argument, or empty if there is none; `others` is the rest of the command line. */
 export function splitPositional(argv: readonly string[]): {
   readonly positional: string;
   readonly others: readonly string[];

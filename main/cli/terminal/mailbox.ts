@@ -32,9 +32,9 @@ export class MailboxNotices {
   readonly #print: (line: string) => void;
   #status: PeerStatus | null = null;
   #headline = OFF;
-  /** The last text that the user has sent. */
+  /** The last message that the user has sent. */
   #newest: MessageId | null = null;
-  /** Null until that text has been left in the mailbox: a delivery over a connection is not worth a line. */
+  /** That message's last delivery status line. Null until it is stored in the mailbox: direct deliveries alone are not printed. */
   #deliveryLine: string | null = null;
 
   constructor(print: (line: string) => void) {

@@ -17,7 +17,7 @@ export class TerminalNames {
     this.#set(voters.filter(({ key }) => !this.#ids.has(key)));
   }
 
-  /** Names an unknown key. A batch of mail brings a new member's messages before the status that lists the member. */
+  /** Records the name of an unknown key. A mailbox batch delivers a new member's messages before the status that lists the member. */
   introduce({ key, name }: Pick<MemberView, 'key' | 'name'>): void {
     if (!this.#names.has(key)) this.#names.set(key, name);
   }

@@ -190,7 +190,7 @@ export class BlobStore {
     });
   }
 
-  /** Whether the disk can take these bytes and keep the reserve. A full disk would stop the peer. */
+  /** Whether these bytes fit on the disk without using up the reserved free space. A full disk would stop the peer. */
   async hasRoom(bytes: number): Promise<boolean> {
     try {
       await this.#makeFolder();

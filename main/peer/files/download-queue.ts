@@ -102,7 +102,7 @@ export class DownloadQueue {
     const admission = quota.admit({ size: this.costOf(digest), usedAt }, () => {
       if (preferences.of(digest) === undefined) this.fetch(digest);
     });
-    // A refusal changes the file's state, too: it is held back.
+    // Report a change even if the quota refused the download: the file's state then says that it is held back.
     void admission.then(() => changed(digest));
   }
 

@@ -170,8 +170,8 @@ export class Download {
   }
 
   /**
-   * Begins the next request to this source: the manifest if it is missing, else a chunk that no source is asked for, else
-   * one that another source is slow to send. Null if there is none.
+   * Starts the next request to this source: the manifest if it is missing, else a chunk that has not been requested from any source,
+   * else a chunk that another source is slow to send. Null if there is nothing to request.
    */
   #next(source: Source): ChunkRequest | null {
     const parts = [...this.#sources.values()].flatMap((one) => one.parts);
@@ -254,8 +254,8 @@ export class Download {
         if (part.bytes.length === FILE_CHUNK_BYTES) this.#memory.push(part.bytes);
         return;
       case 'wrong':
-        // The source is not banned for a manifest that fails: the manifest may be correct, and every size that the records
-        // claim wrong.
+        // Don't ban the source for a manifest that fails verification: the manifest may be correct, and all the sizes that the records
+        // claim may be wrong.
         if (part.piece !== MANIFEST_INDEX) this.#banned.add(from);
         this.dropSource(from);
         return;

@@ -60,7 +60,10 @@ export interface FileSharingDeps {
   /** Whether the peer is closing, or its store has failed. */
   readonly isOver: () => boolean;
   readonly isSigned: IsSigned;
-  /** A learner may serve a file, but never counts as a copy: its storage can vanish. By default no peer is one. */
+  /**
+   * A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish.
+   * By default no peer is a learner.
+   */
   readonly isLearner?: (key: PeerKey) => boolean;
   /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. By default none does. */
   readonly isOwnDevice?: (key: PeerKey) => boolean;
@@ -79,7 +82,7 @@ export interface FileSharingOptions {
   readonly onHolders?: (file: FileState) => void;
 }
 
-/** The components that exist between the end of the load and the close. */
+/** The components that exist only after loading has finished, and until closing. */
 interface Components {
   readonly blobs: BlobStore;
   readonly markers: MarkerFiles;
@@ -365,7 +368,7 @@ export class FileSharing implements QuotaTenant {
     );
   }
 
-  /** The connected peers whose claim to hold a file is trusted. Not all are: anyone with an invite link can connect and claim that. */
+  /** The connected peers whose claim to hold a file is trusted. Others are not: anyone with an invite link can connect and claim it. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
     return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
       ([, key]) => this.#deps.isTrusted(key) && !this.#isLearner(key),

@@ -42,7 +42,7 @@ export class HolderRegistry {
     this.#files.change([], digest + UNDELIVERED);
   }
 
-  /** Another person has the file. Returns whether that is news. */
+  /** Records that another person has the file. Returns true if that was not known before. */
   markDelivered(digest: string): boolean {
     const isFirst = this.#undelivered.delete(digest);
     if (isFirst) this.#files.change([digest + UNDELIVERED], null);

@@ -1,4 +1,4 @@
-/** The seam between a group's files and the mailbox, which carries them through file servers. */
+/** The interfaces between a group's file sharing and the mailbox, which transfers files through file servers. */
 import type { FileMail } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { BlobStore } from './blob-store.ts';
@@ -7,7 +7,7 @@ import type { FileExchange } from './exchange.ts';
 import type { FileIndex } from './file-index.ts';
 import type { HolderRegistry } from './holders.ts';
 
-/** What file sharing asks of the mailbox. */
+/** The mailbox operations that file sharing calls. */
 export interface FileMailer {
   readonly mailOf: (digest: string) => FileMail | null;
   /** A file's record, local copy or download has changed. */
@@ -16,7 +16,7 @@ export interface FileMailer {
   readonly onHolder: (digest: string, device: PeerKey) => void;
 }
 
-/** What the mailbox may use of file sharing. */
+/** The parts of file sharing that the mailbox may use. */
 export interface LocalFiles {
   readonly blobs: Pick<BlobStore, 'holding' | 'manifestOf' | 'put' | 'readChunk'>;
   readonly downloads: Pick<DownloadQueue, 'begin'>;

@@ -3,7 +3,7 @@ import { files } from '#platform/files';
 
 export class MarkerFiles {
   readonly #folder: string;
-  /** The folder's listing when it was opened, with all changes to markers since, written or not. */
+  /** The folder's file names as listed at opening, plus all marker changes since then, including those not yet written to disk. */
   readonly #names: Set<string>;
   /** Serialises writes, so that an older change cannot overwrite a newer one. */
   #written: Promise<unknown> = Promise.resolve();

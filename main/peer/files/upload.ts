@@ -1,5 +1,5 @@
 /**
- * Serves WANT requests. A PART is sent only after the connection has accepted the previous one, so texts and heartbeats
+ * Serves WANT requests. A PART is sent only after the connection has accepted the previous one, so chat messages and heartbeats
  * overtake queued file data.
  */
 import { runtime, type Timer } from '#platform/runtime';

@@ -1,4 +1,4 @@
-/** What the files of one group count against the disk quota. */
+/** Accounts for the disk space that one group's files use of the quota. */
 import { DIGEST_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 
 /** Common file systems allocate in blocks of this size. */

@@ -1,7 +1,7 @@
 /**
- * A device has a different key in each group. An alias proves that a device of some group belongs to a person in a direct chat,
- * so that the chat can be found from that group too. An alias is a tag and a signature, and neither can be checked without that
- * group's id: the tag is an HMAC keyed with the id, and the signature covers it.
+ * A device has a different key in each group. An alias proves that a device key from some group belongs to one of the people in a
+ * direct chat, so that the chat can be found from that group too. It consists of a tag and a signature. Neither can be verified without
+ * that group's id: the tag is an HMAC keyed with the id, and the signature covers the id.
  */
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';

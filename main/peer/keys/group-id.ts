@@ -62,7 +62,7 @@ export function createGroup(founder: PeerKey, isDirect = false): Group {
   return groupOf({ founder, salt, fork: null });
 }
 
-/** Whether the group was founded as a direct chat. Its id commits to that, so no other group can pass for one. */
+/** Whether the group was founded as a direct chat. The group id commits to this, so no other group can pose as a direct chat. */
 export function isChatRoots({ salt }: GroupRoots): boolean {
   return CHAT_MARK.every((byte, at) => salt[at] === byte);
 }

@@ -1,7 +1,7 @@
 /**
- * Proof that an invite is no longer valid, which a joining peer can verify by itself. A member does not identify itself
- * to the holder of an invalid invite, and the joining peer trusts no unidentified peer. So the refusal carries
- * signatures: by the founder, by admins, by the invite's creator, or by those who have used it.
+ * Proof that an invite is no longer valid, which a joining peer can verify by itself. A member does not identify itself to the holder
+ * of an invalid invite, and the joining peer does not trust an unidentified peer. So the refusal carries signatures: by the founder, by
+ * admins, by the invite's creator, or by the peers that have used the invite.
  */
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';

@@ -63,13 +63,13 @@ export interface Invitation {
   readonly name: string;
   /** The creator's name. Not authenticated. */
   readonly by?: string;
-  /** For signing greetings in a fork: see `Group.origin`. Not authenticated. */
+  /** The group's id before any fork (`Group.origin`), for signing the messages that accompany a join request. Not authenticated. */
   readonly origin?: Uint8Array;
   /** Left out of a device link. */
   readonly people?: InvitePeople;
   /** `[ID:]HOST:PORT`, at least one. */
   readonly seeds: readonly string[];
-  /** Where a join request can wait; absent unless the group uses the mailbox. */
+  /** The Nostr relays on which a join request can be left; absent unless the group uses the mailbox. */
   readonly relays?: readonly string[];
 }
 
@@ -89,8 +89,8 @@ export function createInvite(maker: Identity, { device, until, uses }: InviteLim
 }
 
 /**
- * Creates a recovery invite. Its private key is random and exists only in the ticket: it outlives its maker's retirement,
- * so a thief must not be able to derive it from that device's identity.
+ * Creates a recovery invite. Its private key is random and exists only in the returned ticket. The invite stays valid after the device
+ * that created it is retired, so a thief must not be able to derive the key from that device's identity.
  */
 export function createRecoveryInvite(
   maker: Identity,
@@ -137,10 +137,10 @@ export function admissionFor(ticket: Ticket, joiner: Identity): Admission {
   return { ...admission, countersignature: joiner.sign(countersignedBytes(ticket.invite)) };
 }
 
-/** Members named in a new link; more would make its QR code hard to scan. */
+/** The most members listed as seeds in a new link; more would make its QR code hard to scan. */
 const NAMED_MAX = 4;
 
-/** Members named in a link with relays, which also works when none of them answers. */
+/** The most members listed as seeds in a link with relays. Such a link works even if no seed answers. */
 const NAMED_BESIDE_RELAYS_MAX = 2;
 
 /** The most addresses in a new link; more would make its QR code hard to scan. */
@@ -259,7 +259,7 @@ export function parseDeviceLink(text: string): Result<Invitation, string> {
 
 function decodeUsableLink(link: InviteLink): Result<Invitation, string> {
   const read = decodeLink(link);
-  // A group of browsers has no address, only its mailbox.
+  // A link with relays needs no seeds: a group of only browsers has no address to dial, and is reached through its mailbox.
   const leadsNowhere = read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
   return leadsNowhere ? err('the invite link names nobody to join through') : read;
 }

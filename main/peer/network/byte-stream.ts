@@ -12,7 +12,7 @@ export interface SystemError extends Error {
 export interface ByteStream {
   /** Bytes received that no `data` event has delivered yet. */
   readonly readableLength: number;
-  /** Bytes written that the system has not taken yet. */
+  /** Bytes written that have not been handed to the operating system yet. */
   readonly writableLength: number;
   /** False after `end` or `destroy`. */
   readonly writable: boolean;
@@ -21,7 +21,7 @@ export interface ByteStream {
   /** True once the stream's resources are released, which `close` reports. */
   readonly closed: boolean;
 
-  /** Chunks have any size, and belong to the listener. Nothing is delivered before the first listener is added. */
+  /** Chunks can have any size, and the listener may keep them. Nothing is delivered before the first listener is added. */
   on(event: 'data', listener: (chunk: Uint8Array) => void): unknown;
   /** `close` follows. */
   on(event: 'error', listener: (error: SystemError) => void): unknown;
@@ -34,11 +34,11 @@ export interface ByteStream {
   resume(): unknown;
 
   /**
-   * Queues `bytes`, which the caller must not change afterwards and which may be empty. `taken` is called when the system has
-   * them and all earlier ones, or with an error.
+   * Queues `bytes`, which may be empty and which the caller must not modify afterwards. `taken` is called once these and all earlier
+   * bytes have been handed to the operating system, or with an error.
    */
   write(bytes: Uint8Array, taken?: (error?: Error | null) => void): unknown;
-  /** A hint: the writes up to `uncork` may leave together. */
+  /** A hint that the writes up to `uncork` may be batched. */
   cork(): void;
   uncork(): void;
   /** Sends what is queued, then ends this direction. */

@@ -43,7 +43,10 @@ export const COMPACT_ENTRIES_MIN = 8;
 
 const IN_FULL = 0x80;
 
-/** The offsets in a record between which a part may repeat: depth and leaf index, signature, each step of the path. */
+/**
+ * Boundaries of the proof fields that may equal those of the author's previous record: depth and leaf index, the signature, and each
+ * node of the Merkle path.
+ */
 const PART_BOUNDS = [
   1,
   4,
@@ -53,7 +56,7 @@ const PARTS = PART_BOUNDS.length - 1;
 /** Parts that every record has. */
 const PARTS_BEFORE_PATH = 2;
 
-/** Added to a time step, which may be negative. */
+/** Added to a timestamp delta, which may be negative. */
 const TIME_BIAS = 2 ** 31;
 
 /** As in `ByteReader`: one retained entry must not pin the memory of a whole frame. */
@@ -138,7 +141,7 @@ function repeatedParts(record: Uint8Array, earlier: Uint8Array): number {
   return repeated;
 }
 
-/** A compact frame whose first entry has been decoded. The others cost hashes, so the sender is checked first. */
+/** A compact frame with only its first entry decoded. Decoding the rest requires hashing, so the sender is checked first. */
 export interface CompactEntries {
   /** The frame with only its first entry. */
   readonly head: Entries;

@@ -1,7 +1,7 @@
 /**
- * Implements `Connections`: listens and dials through a transport, and keeps one connection per pair of peers. Of two
- * connections between the same processes the peer with the higher id chooses, because it sends WELCOME last; its first
- * choice stays for as long as it answers pings. It never interprets messages.
+ * Implements `Connections`: listens and dials through a transport, and keeps one connection per pair of peers. If two processes have
+ * two connections, the peer with the higher id chooses which to keep, because it sends WELCOME last. The connection that it chose first
+ * is kept for as long as it answers pings. The manager never interprets messages.
  */
 import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
@@ -465,8 +465,8 @@ class ConnectionManager implements Connections {
   }
 
   /**
-   * The established connection to another process with the same key as `peer`, if `peer` has taken a new id or is about to
-   * (ROLLED_BACK). An old copy of a data folder does that, and must not run beside its original.
+   * The established connection to another process with the same key as `peer`, if `peer` has switched to a new id or is about to
+   * (ROLLED_BACK). A peer started from an old copy of a data folder does that, and must not run at the same time as the original.
    */
   #connectionToCopyOf(
     peer: ConnectedPeer,

@@ -129,8 +129,8 @@ export interface ConnectionHandlers {
    */
   readonly refused: (refused: ConnectionRefused) => void;
   /**
-   * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the system's
-   * error for a silent seed, for logs.
+   * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the operating system's error
+   * if the seed did not answer, for logs.
    */
   readonly seedUnreachable: (address: string, deadEnd: JoinFailureCause, why: string) => void;
   /** This peer's advertised address has changed. */

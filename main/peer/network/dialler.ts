@@ -135,7 +135,7 @@ export class Dialler {
     }
   }
 
-  /** {@link expect} for all peers and seeds. */
+  /** {@link resetBackoff} for all peers and seeds. */
   expectAll(): void {
     for (const state of this.#states()) this.#resetBackoff(state);
   }

@@ -40,8 +40,9 @@ export const HANDSHAKES_A_SECOND_PER_SOURCE = 100;
 export const HANDSHAKES_A_SECOND = 300;
 
 /**
- * The same four limits for the HTTP connections of the page server. A browser opens six, so fifty phones behind one
- * address get in at once. They cost no key exchange; a WebSocket then counts against the limits above.
+ * The same four limits for HTTP connections to the page server, which serves the web client. A browser opens six connections, so these
+ * limits admit fifty phones behind one address at once. HTTP connections need no key exchange; once upgraded to a WebSocket, a
+ * connection counts against the limits above.
  */
 export const PAGE_CONNECTION_LIMITS = {
   atOncePerSource: 384,
@@ -72,8 +73,8 @@ export const UNAUTHENTICATED_TOKENS_MAX = 32;
 export const TOKENS_RESERVED_FOR_KNOWN = 50;
 
 /**
- * A source gets a token from the shared bucket only if as many tokens remain as it has made recent attempts, up to this many. So
- * busy sources are refused first, and are not slowed down while no other source competes.
+ * A source gets a token from the shared bucket only if the bucket holds at least as many tokens as the source has made recent attempts,
+ * capped at this number. So busy sources are refused first, but are not slowed down while no other source competes.
  */
 export const SOURCE_PENALTY_MAX = 200;
 
@@ -223,8 +224,8 @@ export const RELAY_WINDOW_BYTES = 128 * 1024;
 export const RELAY_SEGMENT_BYTES = 16 * 1024;
 
 /**
- * New streams a second that a relaying member opens from one peer to another. The callee accepts a bounded number through each
- * relay, and one caller must not use them all up.
+ * Rate limit, per second, of the streams that a relaying member opens from one peer to another. The callee accepts a bounded number of
+ * streams through each relay, and one caller must not exhaust that limit.
  */
 export const RELAY_CALLS_A_SECOND = 2;
 

@@ -8,7 +8,7 @@ import type { Address } from '../addresses.ts';
 export interface DiscoveringPeer {
   /** The group's id, which only its members know. */
   readonly group: Uint8Array;
-  /** The port that it announces; null if it only looks. */
+  /** The port that it announces; null if it only queries and announces nothing. */
   readonly port: number | null;
   /** Called with the `host:port` of another member. */
   readonly found: (place: string) => void;

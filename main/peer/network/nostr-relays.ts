@@ -28,8 +28,8 @@ export interface RelayFilter {
 
 export interface RelayListener {
   /**
-   * From when on to fetch a relay's stored events, milliseconds since 1970. Asked for each author and tag on each connect,
-   * and for those that an update adds.
+   * The `since` timestamp for fetching a relay's stored events, milliseconds since 1970. Called for each author and tag on every
+   * connect, and for each one that a filter update adds.
    */
   readonly since: (relay: string, key: string) => number;
   /** Called once per event, however many relays have it. */
@@ -47,7 +47,7 @@ export interface RelaySubscription {
   readonly close: () => void;
 }
 
-/** Posts get a relay's tokens in this order, and FIFO within one priority. A WebRTC `answer` or `offer` is ephemeral. */
+/** Posts get a relay's rate-limit tokens in this order, FIFO within one priority. WebRTC answers and offers are ephemeral events. */
 export type PostPriority = 'answer' | 'text' | 'welcome' | 'offer' | 'receipt';
 
 export interface OutgoingItem {

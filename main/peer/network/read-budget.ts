@@ -10,7 +10,7 @@ import {
   SENT_COSTS,
 } from './limits.ts';
 
-/** The cost of some reads: what they received, and the bytes sent since the previous ones. */
+/** The traffic to charge: what a series of reads has received, and the bytes sent since the previous charge. */
 export interface ReadTraffic {
   readonly reads: number;
   readonly bytes: number;

@@ -98,7 +98,8 @@ export class Relay {
       const stream = this.#open(through, call, () => settle(null));
       const timer = setTimeout(() => stream.destroy(), CRYPTO_HANDSHAKE_MS);
       this.#send(through, call, { kind: 'call' });
-      // TLS starts only after the answer: most dialled peers are offline, and a handshake costs a thousand times the call.
+      // TLS starts only after the answer: most dialled peers are offline, and a handshake costs a thousand times as much as a `call`
+      // segment.
       stream.onAnswered = () => {
         stream.tunnel.connect((secured) => settle(relayedChannel(secured, to, through)));
       };
@@ -133,7 +134,7 @@ export class Relay {
     const name = streamKeyOf(through, call);
     const stream = new RelayedStream(this.#openTunnel, {
       send: (segment) => {
-        // A hostile remote end may grant credit for bytes that have not even left.
+        // A hostile remote end may grant credit for bytes that are still in this peer's send queue.
         if (segment.kind === 'data' && !this.#owner.hasRoom(through)) stream.destroy();
         else this.#send(through, call, segment);
       },

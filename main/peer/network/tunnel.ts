@@ -1,4 +1,4 @@
-/** TLS over bytes that the peer carries itself: the end-to-end encryption of a relayed connection. The platform provides it. */
+/** A TLS session whose ciphertext the peer transports itself, which encrypts a relayed connection end to end. Provided by the platform. */
 import type { Channel } from './transport.ts';
 
 /** The peer's side of a tunnel: it carries the ciphertext to the other end. */
@@ -23,7 +23,7 @@ export interface Tunnel {
   readonly connect: (secured: OnSecured) => void;
   /** Waits for the TLS handshake as the server, for `CRYPTO_HANDSHAKE_MS` at most. */
   readonly accept: (secured: OnSecured) => void;
-  /** Takes ciphertext from the other end, or null at its end. False if the buffer is full; the bytes are taken all the same. */
+  /** Feeds in ciphertext from the other end; null signals EOF. False if the buffer is full, but the bytes are still accepted. */
   readonly push: (bytes: Uint8Array | null) => boolean;
   readonly destroy: (error?: Error) => void;
 }

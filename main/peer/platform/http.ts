@@ -17,7 +17,7 @@ export interface HttpRequest {
 
 export interface HttpResponse {
   readonly status: number;
-  /** The `Date` header, milliseconds since 1970. NaN if it is missing, or hidden from a page. */
+  /** The `Date` header, milliseconds since 1970. NaN if it is missing or, in a browser, not exposed by CORS. */
   readonly date: number;
   readonly body: Uint8Array;
 }
@@ -25,5 +25,5 @@ export interface HttpResponse {
 /** `forbidden`: the SSRF guard refused, and no connection was attempted. */
 export type HttpOutcome = HttpResponse | 'forbidden' | 'lost';
 
-/** Never rejects, and sends no cookie. A redirect counts as `lost`, because a page can't check where it leads. */
+/** Never rejects, and sends no cookies. A redirect counts as `lost`, because code in a browser can't inspect its target. */
 export declare function httpRequest(request: HttpRequest): Promise<HttpOutcome>;

@@ -2,7 +2,7 @@
 
 export interface WebSocketOptions {
   /**
-   * SSRF guard: connect only to a `wss://` URL whose host has public addresses and no others. A platform that can't see
+   * SSRF guard: connect only to a `wss://` URL whose host resolves to public addresses only. A platform that can't see the resolved
    * addresses relies on the certificate check.
    */
   readonly isPublicOnly: boolean;
@@ -28,7 +28,7 @@ export interface WebSocketClient {
 }
 
 export interface WebSockets {
-  /** Whether a connection that has died silently ends by itself. A browser can't send pings. */
+  /** Whether the platform detects and closes a connection that has died silently. A browser doesn't, because it can't send pings. */
   readonly hasKeepalive: boolean;
   /** Never throws, and follows no redirect. */
   readonly connect: (

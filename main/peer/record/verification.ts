@@ -180,7 +180,7 @@ export class RecordVerifier {
     return deletion !== null && this.isValidDeletion(deletion);
   }
 
-  /** Verifies a deletion's signature, and those of the admissions that it carries if it is by another device. */
+  /** Verifies a deletion's signature. If another of the author's devices wrote it, also verifies the admissions that it carries. */
   isValidDeletion(deletion: Omit<Message, 'id'>): boolean {
     if (!this.isSignedByAuthor(deletion)) return false;
     return (deviceDeletionIn(deletion.body)?.path ?? []).every((admission) =>

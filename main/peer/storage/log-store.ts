@@ -21,8 +21,8 @@ export interface StoredGroup {
 export type Staleness = 'backup' | 'no-wal' | 'no-journal';
 
 /**
- * The identity of the peer in a data folder. The private key is stored only here: a peer that lost its log has lost its
- * vote.
+ * The identity of the peer in a data folder. The private key is stored only here, with the log, so that a peer that loses its log also
+ * loses its identity as a voter.
  */
 export interface FolderMetadata {
   readonly selfId: PeerId;
@@ -116,8 +116,8 @@ export interface LogStore {
   /** Queues one atomic write; `persisted` reports when it is durable. */
   readonly write: (write: Write) => void;
   /**
-   * Queues the erasure of a deletion's target, without storing the deletion itself. For a deletion that is detached, or that
-   * another device of the target's author has written.
+   * Queues the erasure of a deletion's target, without storing the deletion itself. Used for a deletion whose predecessor records are
+   * still missing (detached), or that another device of the target's author has written.
    */
   readonly erase: (deletion: Message) => void;
   /** Returns those ids that belong to messages in the stored log. */

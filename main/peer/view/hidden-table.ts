@@ -1,6 +1,6 @@
 /**
- * The table of messages that admins have hidden, with the admin for each. It is separate from the rows, because a
- * hiding may precede its message. A hidden row keeps its text, since it may be unhidden.
+ * The table of messages that admins have hidden, with the admin for each. It is separate from the rows, because the record that hides a
+ * message may precede that message. A hidden row keeps its text, since it may be unhidden.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey } from '../../../shared/model.ts';

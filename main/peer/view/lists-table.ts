@@ -1,6 +1,6 @@
 /**
- * The table of list steps: picks, added options, closings, and members' departures. A list's result is computed from
- * its steps on every read, because an author can delete an added option, which then never counted.
+ * The table of the steps of lists (polls and sign-up sheets): picks, added options, closings, and members' departures. A list's result
+ * is recomputed from its steps on every read, because an author can delete an added option, which is then treated as never added.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../../shared/model.ts';

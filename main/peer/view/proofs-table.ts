@@ -1,7 +1,7 @@
 /**
- * The proofs of the texts whose signatures are not verified yet. Verifying a whole history takes minutes, so a text is
- * verified when it is first read, or in the background. Its proof is then deleted: it is longer than most texts, and the
- * log has it.
+ * Stores the proofs (signature data) of chat messages that are not verified yet. Verifying a whole history takes minutes, so a message
+ * is verified when it is first read, or in the background. Its proof is then deleted: it is longer than most messages, and the log has
+ * it.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -52,7 +52,7 @@ export class ProofsTable {
     this.#run.remove.run(place, place);
   }
 
-  /** The place of the oldest text that is not verified; null if there is none. */
+  /** The place (row index) of the oldest unverified message; null if there is none. */
   first(): Place | null {
     return this.#run.first.get() as Place | null;
   }

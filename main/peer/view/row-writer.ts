@@ -1,4 +1,4 @@
-/** Writes the output of the fold to the view's tables: new rows, changes of messages, and deletions. */
+/** Writes the result of folding the log's entries to the view's tables: new rows, changes to messages, and deletions. */
 import type { SqlDatabase } from '#platform/sql';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
@@ -25,7 +25,7 @@ import type { TopicsTable } from './topics-table.ts';
 
 const NO_PLACES: readonly Place[] = [];
 
-/** When entries became final on this computer: those with a seq above `after` did at the time `at`, milliseconds since 1970. */
+/** The entries with a seq above `after` became final on this computer at the time `at`, milliseconds since 1970. */
 export interface CommitTiming {
   readonly after: Seq;
   readonly at: number;

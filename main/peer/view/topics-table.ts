@@ -14,8 +14,8 @@ import { idBytes, keyBytes } from './stored-row.ts';
 const BLOCK = 1_024;
 
 /**
- * All filings and moves are stored, because an author can delete one, which restores the previous one. An admin's move
- * is a control record and can't be deleted, so its `author` is null.
+ * Every record that puts a message into a topic (a filing or a move) is stored, because its author can delete it, which restores the
+ * previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `
 CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;

@@ -1,6 +1,6 @@
 /**
- * Finds the unread messages of a conversation or of one topic. A message is read in a topic if it was in that topic
- * when the user read it. So a move can make a message unread again, but never marks one as read.
+ * Finds the unread messages of a conversation or of one topic. A message counts as read in a topic only if it was in that topic when
+ * the user read the topic. So moving a message can make it unread again, but never marks it as read.
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';

@@ -228,7 +228,7 @@ export class ViewDatabase {
     return low;
   }
 
-  /** The newest text; null without any. */
+  /** The newest chat message; null if there is none. */
   newest(): Row | null {
     const record = this.#run.newest.get() as StoredRow | undefined;
     return record === undefined ? null : this.#read(record);

@@ -86,7 +86,7 @@ export interface ViewChange {
   readonly rows: readonly Row[];
   /** New messages by others that are not in `rows`; null if there are none. */
   readonly skipped: SkippedRows | null;
-  /** The newest text; null without any. */
+  /** The newest chat message; null if there is none. */
   readonly newest: Row | null;
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
@@ -151,7 +151,7 @@ export interface ViewSearchQuery {
   readonly hiders?: PendingHidings;
 }
 
-/** A text that the user has written on another device. Messages that precede it in both seq and time count as read. */
+/** A message that the user has sent from another device. Messages that precede it in both seq and time count as read. */
 export interface SentElsewhere {
   readonly seq: Seq;
   readonly sentAt: number;

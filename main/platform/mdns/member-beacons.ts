@@ -47,8 +47,8 @@ export class MemberBeacons {
   }
 
   /**
-   * After a network change all addresses are reported again: a member may now have another's address, or its own
-   * earlier one.
+   * After a network change, all addresses are reported again: a member may now be at an address that was already reported, either for
+   * another member or for itself.
    */
   moved(): void {
     for (const places of this.#seekers.values()) places.clear();

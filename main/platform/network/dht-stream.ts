@@ -38,9 +38,7 @@ export class DhtStream extends Duplex {
     done();
   }
 
-  /**
-   * After an orderly end the last bytes get time to leave, as from a socket; destroying the DHT stream would drop them.
-   */
+  /** After a graceful end, gives the last bytes time to be sent, as a socket does; destroying the DHT stream at once would drop them. */
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     if (this.#stream.destroyed) {
       done(error);

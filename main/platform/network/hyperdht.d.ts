@@ -101,7 +101,7 @@ declare module 'blind-relay' {
   /** One of the two ends that a relay pairs. */
   export class Client {
     static from(stream: DhtStream, options: { readonly id: Uint8Array }): Client;
-    /** `data` brings the id of the stream at the relay. */
+    /** The `data` event carries the stream's id at the relay. */
     pair(
       isInitiator: boolean,
       token: Uint8Array,

@@ -1,4 +1,4 @@
-/** The files of the browser's build. They are listed once, so no request's path ever reaches the file system. */
+/** The static files of the web client. They are listed once up front, so a request's path never reaches the file system. */
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join, relative, sep } from 'node:path';

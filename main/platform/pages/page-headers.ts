@@ -9,7 +9,7 @@ export interface OwnNames {
 }
 
 /**
- * The origin under which a request's `Host` is this server; null for any other name. That defeats DNS rebinding, in which
+ * This server's origin for a request's `Host` header; null if the header names any other host. That prevents DNS rebinding, in which
  * another site's name resolves to this machine.
  */
 export function originOf(host: string | undefined, own: OwnNames): string | null {
@@ -21,7 +21,7 @@ export function originOf(host: string | undefined, own: OwnNames): string | null
     return own.publicOrigin;
   }
   const name = bareHost(hostname);
-  // `127.example.org` is a name like any other.
+  // A DNS name such as `127.example.org` must not count as loopback.
   const isLoopback = isLoopbackHost({ host: name }) && /^(?:[\d.:]+|localhost)$/.test(name);
   return isLoopback || own.hosts.includes(name) ? origin : null;
 }

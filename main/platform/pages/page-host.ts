@@ -1,4 +1,4 @@
-/** The one page server of a process, for all its groups. Nothing is loaded and no port is open before `start`. */
+/** Owns the process's single HTTP server for the web client, shared by all groups. Nothing is loaded and no port is open before `start`. */
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../../peer/logger.ts';
 import { type Address, formatAddress, isEveryInterface } from '../../peer/addresses.ts';

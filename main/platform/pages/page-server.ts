@@ -1,6 +1,6 @@
 /**
- * Serves the page of the browser peer, and accepts its WebSockets. It knows nothing of groups: every channel goes to its
- * owner. Import it dynamically.
+ * The page server: serves the web client over HTTP, and accepts WebSockets from browser peers. It knows nothing of groups, and passes
+ * every channel to its owner. Import it dynamically.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
@@ -105,7 +105,7 @@ export class PageServer {
   #originOf(request: IncomingMessage): string | null {
     const [{ headers }, { socket }] = [request, gateOf(request)];
     const { at, publicOrigin } = this.#options;
-    // Most requests name the address at which they arrive, which saves listing the interfaces.
+    // The `Host` header usually equals the socket's local address. Checking that first avoids listing the network interfaces.
     const usual = [socket.localAddress ?? '', at.host.toLowerCase()];
     return (
       originOf(headers.host, { hosts: usual, publicOrigin }) ??

@@ -43,7 +43,7 @@ export class RequestGate extends Duplex {
   }
 
   override _read(): void {
-    // The socket flows by itself, and a client that outruns the parser is cut off.
+    // No-op: the socket is in flowing mode, and a client that sends faster than the parser reads is disconnected.
   }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {

@@ -20,7 +20,7 @@ export interface RelayFaults {
   drop?: boolean;
   /** Refuses every event with this reason. */
   refuse?: string | undefined;
-  /** For all clients together, as for one IP address. After `banAfter` refusals it accepts nothing any more. */
+  /** One limit shared by all clients, as if they had one IP address. After `banAfter` rate-limited events the relay rejects all events. */
   rateLimit?:
     | { readonly events: number; readonly perMs: number; readonly banAfter?: number }
     | undefined;
@@ -50,7 +50,7 @@ export interface RelayFaults {
   failsQueries?: 'NOTICE' | 'CLOSED' | undefined;
   /** Sends an EOSE after the CLOSED that asks for a login. */
   endsClosed?: boolean;
-  /** Precedes `auth-required`. strfry's is `ERROR: `. */
+  /** A prefix for the `auth-required` reason; strfry uses `ERROR: `. */
   authPrefix?: string;
 }
 

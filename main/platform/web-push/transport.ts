@@ -1,4 +1,4 @@
-/** Posts pushes. Another member has named each endpoint, so only the known push services are contacted. */
+/** Sends Web Push requests. The endpoint URLs come from other members, so only known push services are contacted. */
 import { lookup } from 'node:dns/promises';
 import { request as httpRequest, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -42,7 +42,7 @@ async function postIfAllowed(push: SealedPush, setting: string): Promise<Answer>
   if (verdict === 'forbidden') return { status: verdict };
   if (verdict === 'own') return post(url, push, {});
   const addresses = await lookup(url.hostname, { all: true });
-  // Not `forbidden`: a captive portal answers with a private address for a while.
+  // Report `unreachable` rather than `forbidden`: behind a captive portal, DNS temporarily returns a private address.
   if (addresses.length === 0 || !addresses.every(({ address }) => isPublicIpAddress(address)))
     return { status: 'unreachable' };
   return post(url, push, { lookup: pinnedLookup(addresses) });

@@ -1,4 +1,4 @@
-/** A computer's peer connections: starts webrtc-process.ts for the first one, and ends it after the last. */
+/** WebRTC outside the browser: starts webrtc-process.ts for the first peer connection, and stops it once all have closed. */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { Logger } from '../../peer/logger.ts';

@@ -66,7 +66,7 @@ async function create(id: number, offer: string | null): Promise<void> {
 
 function watch(id: number, channel: DataChannel): void {
   let isAnnounced = false;
-  // The addon's callbacks have a queue each, so a message can overtake `open`, and `closed` a message.
+  // The addon queues each callback separately, so a message can arrive before `open`, and `closed` before the last message.
   const announce = (): void => {
     if (!isAnnounced) emit({ kind: 'opened', id });
     isAnnounced = true;

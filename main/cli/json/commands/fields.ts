@@ -34,7 +34,7 @@ export function topicRefOf(peer: Peer, topic: string): TopicRef {
 
 export const BAD_FORMAT = '"format" is true or false';
 
-// For `blockingCommand`, which puts the field's name before these errors.
+// Error messages for `blockingCommand`, which prefixes them with the field's name.
 export const MISSING = 'is missing';
 const NO_ID = 'is the id of a message';
 export const message = v.pipe(v.string(NO_ID), v.regex(MESSAGE_ID, NO_ID));

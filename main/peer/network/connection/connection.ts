@@ -197,7 +197,7 @@ export class Connection {
     return this.#hello;
   }
 
-  /** Whether this process has been up for longer than the other one; decides between two with one identity. */
+  /** Whether this process has been running longer than the remote one. Breaks the tie between two processes with the same identity. */
   get older(): boolean {
     const [own, theirs] = [this.#ownHello?.upMs ?? 0, this.#hello?.upMs ?? 0];
     return own > theirs || (own === theirs && this.side === 'acceptor');
@@ -233,7 +233,7 @@ export class Connection {
     return this.#writer.waitingBytes;
   }
 
-  /** Resolves once the system has taken all earlier writes; false if the connection has closed. */
+  /** Resolves once all earlier writes have been handed to the operating system; false if the connection has closed. */
   taken(): Promise<boolean> {
     return this.#writer.taken();
   }

@@ -29,7 +29,7 @@ export type Credentials =
       /** The record by which a member admitted it, for peers that don't have it in their log yet. */
       readonly voucher?: Message;
     }
-  /** A joining peer with an invite link. `person` is from a device link: the peer keeps it until its log says the same. */
+  /** A joining peer with an invite link. `person` comes from a device link; the peer keeps it until its own log confirms it. */
   | { readonly kind: 'invited'; readonly admission: Admission; readonly person?: PersonKey }
   /**
    * A joining peer with a join code. Only the code's creator has the invite, so this is just the signature by the

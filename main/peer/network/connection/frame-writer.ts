@@ -44,7 +44,7 @@ export class FrameWriter {
     runtime.nextTick(() => this.flush());
   }
 
-  /** Resolves once the system has taken everything that was written before; false if the stream has ended. */
+  /** Resolves once all earlier writes have been handed to the operating system; false if the stream has ended. */
   taken(): Promise<boolean> {
     return new Promise((resolve) => {
       const isTaken = (error?: Error | null): void => resolve(!error);

@@ -56,7 +56,8 @@ export const FRAME = {
 } as const;
 
 /**
- * Keys in one KNOCK: the groups of one user on one machine, or one group's id, first entry, join codes and former ids.
+ * The most keys in one KNOCK. They are either the ids of one user's groups on one machine, or one group's id, first entry hash, join
+ * codes and former ids.
  */
 export const KNOCK_KEYS_MAX = 60;
 /** The length of a HELLO is a multiple of this. */
@@ -89,7 +90,7 @@ export interface Hello {
   readonly promised: Epoch;
   /** Identifies the process. */
   readonly nonce: number;
-  /** The process's uptime, milliseconds: of two processes with one identity the younger yields. */
+  /** The process's uptime, milliseconds. If two processes have the same identity, the one that started later gives way. */
   readonly upMs: number;
 }
 
@@ -157,7 +158,7 @@ export function verifyKnock(
   return null;
 }
 
-/** Padded with zeros, so that its length does not reveal the name's. */
+/** Padded with zeros, so that the frame's length does not reveal the length of the peer's name. */
 export function helloFrame(hello: Hello): Uint8Array {
   const { length } = helloWith(hello, 0);
   return helloWith(hello, -length & (HELLO_STEP_BYTES - 1));

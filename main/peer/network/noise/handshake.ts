@@ -11,7 +11,7 @@ import { crypto } from '#platform/crypto';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes } from '../../bytes.ts';
 
-/** Exactly 32 bytes, so it is the first hash as it is. */
+/** Exactly 32 bytes long, so Noise uses it unhashed as the initial `h`. */
 const PROTOCOL_NAME = encodeUtf8('Noise_NN_25519_ChaChaPoly_SHA256');
 const KEY_BYTES = 32;
 const EMPTY = new Uint8Array(0);

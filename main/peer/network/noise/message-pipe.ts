@@ -1,6 +1,6 @@
-/** Whole binary messages in both directions, ordered and reliable: a WebSocket, a data channel, a `MessagePort`. */
+/** An ordered, reliable, bidirectional channel of whole binary messages, such as a WebSocket, a WebRTC data channel or a `MessagePort`. */
 
-/** No message is longer, bytes: the size that every WebRTC implementation carries. */
+/** Maximum message size, bytes: the size that every WebRTC implementation supports. */
 export const PIPE_MESSAGE_BYTES_MAX = 16 * 1024;
 
 export interface PipeListener {

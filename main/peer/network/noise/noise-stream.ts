@@ -49,7 +49,7 @@ export class NoiseStream implements ByteStream {
   /** The flow-control credit of this side, and of the other side. */
   #credit = NOISE_WINDOW_BYTES;
   #theirCredit = NOISE_WINDOW_BYTES;
-  /** The cost of the chunks that were delivered, as far as it has not been granted again. */
+  /** The cost of the delivered chunks that has not been returned to the sender as credit yet. */
   #consumed = 0;
   #onPeeked: ((chunk: Uint8Array | null) => void) | null = null;
   #isPaused = false;
@@ -96,7 +96,7 @@ export class NoiseStream implements ByteStream {
   }
 
   cork(): void {
-    // Each write becomes messages of its own.
+    // No-op: writes are never coalesced, each is sent in its own messages.
   }
 
   uncork(): void {
@@ -139,7 +139,7 @@ export class NoiseStream implements ByteStream {
     else if (!this.#handle(plaintext)) this.destroy(new Error('a message breaks the flow control'));
   }
 
-  /** What has arrived before an `END` is still delivered. */
+  /** Call when the pipe has closed. If `END` was received, the buffered data is still delivered; otherwise the stream is destroyed. */
   pipeClosed(): void {
     this.#isPipeClosed = true;
     if (this.#hasReceivedEnd) this.#closeIfDone();
@@ -208,7 +208,7 @@ export class NoiseStream implements ByteStream {
     if (!this.#hasReceivedEnd || this.#chunks.length > 0) return;
     this.#hasEmittedEnd = true;
     for (const listener of this.#listeners.end) listener();
-    // Like a socket that allows no half-open connection, after the writes of this tick.
+    // End this direction too, after the writes of this tick, like a socket with `allowHalfOpen: false`.
     runtime.setImmediate(() => this.end());
     this.#closeIfDone();
   }

@@ -1,4 +1,4 @@
-/** Makes the encrypted stream and the binding of a `Channel` from a `MessagePipe`. Import it dynamically. */
+/** Runs the Noise handshake over a `MessagePipe`, which yields a `Channel`'s encrypted stream and binding. Import it dynamically. */
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { CRYPTO_HANDSHAKE_MS } from '../limits.ts';
@@ -7,7 +7,7 @@ import { HandshakeState, type NoiseRole } from './handshake.ts';
 import type { MessagePipe } from './message-pipe.ts';
 import { NoiseStream } from './noise-stream.ts';
 
-/** Names the framing of `NoiseStream`: ends that differ in it fail the handshake. */
+/** The Noise prologue. It identifies the framing of `NoiseStream`, so two ends with different framings fail the handshake. */
 const PROLOGUE = encodeUtf8('lockstep noise 1');
 
 export type SecuredPipe = Pick<Channel<NoiseStream>, 'stream' | 'binding'>;

@@ -1,6 +1,6 @@
 /**
- * Hands the channels of one listener to the groups of a process. A channel names no group: its KNOCK shows which one it is
- * for. A channel for no group here is closed without an answer, so a stranger learns nothing, not even whether there is one.
+ * Routes the channels of one listener to the groups of this process. A channel carries no group id; its KNOCK frame shows which group
+ * it is for. If it matches no group here it is closed without a reply, so an outsider does not even learn whether a group exists.
  */
 import { ConnectionLimiter, type LimiterSlot } from '../connection-limiter.ts';
 import { HEADER_BYTES } from '../connection/frame-codec.ts';

@@ -5,7 +5,7 @@ import { NOISE_WINDOW_BYTES } from '../noise/noise-stream.ts';
 /** The path of the page server's WebSocket, the same for all groups. */
 export const PEER_SOCKET_PATH = '/peer';
 
-/** Only a peer that grants credit for bytes that it has not read lets this many queue up. */
+/** Limit of the send buffer. Only a misbehaving peer, which grants flow-control credit for bytes it has not read, can reach it. */
 const UNSENT_BYTES_MAX = 4 * NOISE_WINDOW_BYTES;
 
 /** What the browser's WebSocket and that of the package `ws` have in common. */

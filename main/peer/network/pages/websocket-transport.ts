@@ -36,7 +36,7 @@ export class WebSocketTransport implements Transport {
 
   async dial(to: Address): Promise<Result<Channel, DialFailure>> {
     const socket = await this.#open(to);
-    // A browser does not tell a closed port from a host that is away.
+    // A browser cannot distinguish a closed port from an unreachable host.
     if (socket === null) return err({ kind: 'silent', why: 'no answer' });
     const secured = await securePipe(webSocketPipe(socket), 'initiator');
     if (!secured.ok) return secured;

@@ -1,6 +1,6 @@
 /**
- * Lets peers from frozen data folders meet. The folders name ports that another program may have by now, so each peer listens
- * on a free port and takes it for its stored one, and a dial reaches only the peers of this test.
+ * Lets peers that run on frozen data folders connect to each other. The ports stored in those folders may be in use by now, so each
+ * peer listens on a free port, which is mapped to its stored one. A dial reaches only the peers of this test.
  */
 import { network } from '#platform/network';
 import { err, ok } from '../../../../shared/result.ts';
@@ -12,7 +12,7 @@ const HOST = '127.0.0.1';
 /** The `createTransport` of all peers that are to reach each other. */
 export function atStoredPorts(): () => Transport {
   const realPorts = new Map<number, number>();
-  /** For new peers. Stored ports are ephemeral ones, far above. */
+  /** The next port number for a peer without a stored one. Stored ports are ephemeral ports, so they are much higher. */
   let nextPort = 2_000;
   return () => {
     const transport = network.createTransport();

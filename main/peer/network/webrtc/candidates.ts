@@ -1,11 +1,11 @@
-/** A session description names addresses to which its reader sends packets, so a stranger's is trimmed first. */
+/** Filters the ICE candidates of an untrusted SDP, because WebRTC sends packets to every address that the SDP lists. */
 import { isIPv4, isIPv6 } from '../../ip.ts';
 
 const CANDIDATES_MAX = 12;
 
 /**
- * Keeps the first UDP candidates with an IP address. A host name would be resolved; a browser that hides behind one in the
- * local network is found by its own connectivity checks.
+ * Keeps the first `CANDIDATES_MAX` UDP candidates that have an IP address. Host names are dropped, because they would be resolved. A
+ * browser in the local network that hides its address behind an mDNS name is still discovered through its own ICE connectivity checks.
  */
 export function trimCandidates(sdp: string): string {
   let kept = 0;

@@ -1,4 +1,4 @@
-/** When a browser may send its next offer. The dialler asks every two seconds, but each offer is an event on the relays. */
+/** Backoff for a browser's WebRTC offers. The dialler retries every two seconds, but each offer posts an event to the Nostr relays. */
 
 const FIRST_MS = 10_000;
 const LONGEST_MS = 5 * 60_000;

@@ -7,7 +7,7 @@ import type { MessagePipe, PipeListener } from '../noise/message-pipe.ts';
 
 /** How long the host gathers ICE candidates before it reports the session description with those that it has, milliseconds. */
 export const GATHERING_MS = 2_000;
-/** A host closes a connection with more unsent bytes. Noise's window paces a sender long before. */
+/** The WebRTC host closes a connection with more unsent bytes than this. `NoiseStream`'s flow control throttles a sender much earlier. */
 export const UNSENT_BYTES_MAX = 1024 * 1024;
 /** How long a host lets a closing data channel deliver what was sent, milliseconds. */
 export const FLUSH_MS = 2_000;
@@ -30,7 +30,7 @@ export type HostEvent = { readonly id: number } & (
   | { readonly kind: 'closed' }
 );
 
-/** What a peer needs for WebRTC. One serves all groups of a process. */
+/** What a peer needs for WebRTC. All groups of a process share one instance. */
 export interface WebRtcOptions {
   /** Browsers offer, and computers answer. */
   readonly role: 'offerer' | 'answerer';
@@ -87,7 +87,7 @@ export class PeerConnection {
           for (const event of this.#early.splice(0)) this.#deliver(event);
         });
       },
-      // A view would be cloned with all of its buffer.
+      // Copy the bytes: structured cloning of a view would copy its whole underlying buffer.
       send: (bytes) => this.#post({ kind: 'send', id: this.#id, bytes: new Uint8Array(bytes) }),
       close: (how) => this.close(how),
     };
@@ -109,7 +109,7 @@ export class PeerConnections {
     return this.#open.size;
   }
 
-  /** How often the user has come back to the page, or the device to a network. */
+  /** Counts how often the user has returned to the browser tab, or the device has come back online. */
   get returns(): number {
     return this.#returns;
   }

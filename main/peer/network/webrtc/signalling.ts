@@ -1,9 +1,12 @@
-/** How an offer gets to a computer and its answer back. Each is one whole session description: there is no trickle ICE. */
+/**
+ * WebRTC signalling: delivers a browser's offer to a member's computer, and the answer back. Each is one complete SDP: there is no
+ * trickle ICE.
+ */
 
 export interface OutgoingOffer {
   /** Called at most once, when the offer can be sent. Null cancels it. */
   readonly describe: () => Promise<string | null>;
-  /** The failures since the last good connection. Each one lets another computer answer first. */
+  /** The number of failures since the last good connection. It rotates which computer answers first. */
   readonly attempt: number;
   readonly signal: AbortSignal;
 }
@@ -20,7 +23,7 @@ export type Answerer = (offer: IncomingOffer) => Promise<string | null>;
 export interface Signalling {
   /** Whether a member's computer could answer an offer. */
   readonly canOffer: boolean;
-  /** Grows whenever a connection has become more useful or more likely, as when a member has written. */
+  /** A counter that increases whenever connecting has become more useful or more likely to succeed, e.g. when a member sends a message. */
   readonly demand: number;
   /** Resolves with the first answer; with null if none comes in time. */
   readonly exchange: (offer: OutgoingOffer) => Promise<string | null>;

@@ -11,14 +11,14 @@ import type { IncomingOffer, Signalling } from './signalling.ts';
 
 /** The time for the answer to arrive, and for ICE, DTLS and SCTP, milliseconds. */
 const OPEN_MS = 15_000;
-/** The most connections that are answered and not open yet. */
+/** The most connections whose offer has been answered but whose data channel is not open yet. */
 const OPENING_MAX = 8;
-/** Stands for whichever computer answers. */
+/** A placeholder address for whichever member's computer answers the offer. */
 const ANY_COMPUTER: Address = { host: 'webrtc.invalid', port: 1 };
 
 const silent = (why: string): Result<never, DialFailure> => err({ kind: 'silent', why });
 
-/** A browser's transport is WebRTC alone. A computer keeps its own, and also answers offers. */
+/** A browser uses only the WebRTC transport. A computer keeps its usual transport, and also answers WebRTC offers. */
 export function withWebRtc(
   own: () => Transport,
   { connections, role }: WebRtcOptions,

@@ -1,4 +1,7 @@
-/** A push service on loopback that is also the browser: it checks VAPID, and decrypts. It shares no code with the client. */
+/**
+ * A mock Web Push service on loopback that also plays the receiving browser: it verifies VAPID and decrypts the payload. It shares no
+ * code with the client.
+ */
 import { webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';

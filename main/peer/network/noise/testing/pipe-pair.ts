@@ -1,7 +1,7 @@
 /** A message pipe in memory, for tests of what runs over one. */
 import type { MessagePipe, PipeListener } from '../message-pipe.ts';
 
-/** Two pipes in memory. `alter` sees each message of the first on its way, and returns what arrives in its place. */
+/** Two connected in-memory pipes. `alter` intercepts each message that the first one sends, and returns what is delivered instead. */
 export function pipePair(
   alter: (message: Uint8Array) => Uint8Array[] = (message) => [message],
 ): readonly [MessagePipe, MessagePipe] {
