@@ -3,7 +3,7 @@ import type { PersonKey, TopicView } from '../../shared/model.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { resultLines, rowAsText as wordsIn } from '../../shared/view/row-text.ts';
+import { resultLines, rowAsText } from '../../shared/view/row-text.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const CONTROLS = /(?![\n\t])\p{Cc}/gu;
@@ -28,7 +28,7 @@ export function exportedFileLabel(row: Row): string {
 export function exportedRowText(row: Row, names: Names): string {
   const file = exportedFileLabel(row);
   if (row.kind === 'text' && file !== '') return row.text === '' ? file : `${file}\n${row.text}`;
-  return wordsIn(row, (who) => exportedName(names, who), sanitizeLine);
+  return rowAsText(row, (who) => exportedName(names, who), sanitizeLine);
 }
 
 /** “in Trip”; empty for a row without a topic. */

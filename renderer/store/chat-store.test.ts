@@ -288,7 +288,7 @@ test('an empty conversation does not report read position 0', async () => {
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 1 }]);
 });
 
-test('a new row numbering triggers a new snapshot', async () => {
+test('a new row generation triggers a new snapshot', async () => {
   const fake = openFake(500);
   const chat = createChatStore(fake.bridge);
   await settle();

@@ -373,7 +373,10 @@ function createFeed(
     }
     // Ignore late events of a group that is no longer selected.
     if (event.group !== app.selected) return;
-    if (event.kind === 'rows-changed' && event.payload.rowGeneration !== conversation.rowGeneration) {
+    if (
+      event.kind === 'rows-changed' &&
+      event.payload.rowGeneration !== conversation.rowGeneration
+    ) {
       // The rows were renumbered: the old positions are invalid, and the snapshot has the new ones.
       if (event.payload.rowGeneration > conversation.rowGeneration) refresh();
       return;
@@ -429,7 +432,7 @@ async function load(
   return { app, snapshot: group === null ? null : await bridge.getSnapshot({ group }) };
 }
 
-/** The pages near the viewport, for one row numbering of one group. */
+/** The pages near the viewport, for one row generation of one group. */
 interface PageRange {
   readonly group: GroupRef;
   readonly rowGeneration: number;

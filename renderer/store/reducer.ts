@@ -397,7 +397,8 @@ function keptAttention(
 ): Partial<AttentionState> {
   const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
-  const keepsDivider = isAllRead && snapshot.conversation.rowGeneration === conversation.rowGeneration;
+  const keepsDivider =
+    isAllRead && snapshot.conversation.rowGeneration === conversation.rowGeneration;
   return {
     cameAt,
     leftAt,

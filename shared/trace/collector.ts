@@ -109,7 +109,7 @@ export class TraceCollector {
     const isSeen = open.length > 0 || this.#watched.has(from);
     const text = isSeen ? JSON.stringify(content) : '';
     const find = (): number => open.findIndex((frame) => frame.text === text);
-    if (find() === -1 && this.#watched.has(from)) this.#queueEarlyMessage(from, to, text);
+    if (find() === -1 && this.#watched.has(from)) this.#sendEarly(from, to, text);
     const index = find();
     // No matching send: the sender was not traced at the time.
     const number = open[index]?.number ?? this.#emitSent(from, to, content);
@@ -120,7 +120,7 @@ export class TraceCollector {
   }
 
   /** Clock skew can date a receive before its send. In that case the send is pulled forward to now. */
-  #queueEarlyMessage(from: PeerId, to: PeerId, text: string): void {
+  #sendEarly(from: PeerId, to: PeerId, text: string): void {
     for (const reported of [this.#due, this.#buffered]) {
       const index = reported.findLastIndex(
         (each) =>

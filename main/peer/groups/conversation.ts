@@ -89,7 +89,7 @@ interface OrderedPending extends FoldedPending {
 /** The `rowGeneration` of the first conversation that the app opens. A generation identifies one numbering of the rows. */
 export const FIRST_ROW_GENERATION = 1;
 
-/** App-wide counter, so that every numbering of rows has a unique id. */
+/** App-wide counter, so that every row generation has a unique id. */
 let rowGenerations = FIRST_ROW_GENERATION - 1;
 
 function newRowGeneration(): number {

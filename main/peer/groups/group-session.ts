@@ -510,7 +510,11 @@ export class GroupSession implements GroupHandlers {
       read: async (from) => {
         const instance = await peer.whenRunning();
         const packed = await instance.history.packedEntries(from);
-        return { packed, decided: instance.decisionsFrom(from), clocks: this.#mergeAndSaveClockOffsets(instance) };
+        return {
+          packed,
+          decided: instance.decisionsFrom(from),
+          clocks: this.#mergeAndSaveClockOffsets(instance),
+        };
       },
       clocks: () => this.#mergeAndSaveClockOffsets(peer.latestInstance),
       onRowsChanged: (change) => {

@@ -38,7 +38,7 @@ function show(part: Partial<GroupSnapshot> = {}): void {
   renderApp(fake);
 }
 
-/** Switches topics as the main process does: a new row numbering, then a snapshot. */
+/** Switches topics as the main process does: a new row generation, then a snapshot. */
 async function turnTo(topic: string | null, part: Partial<GroupSnapshot> = {}): Promise<void> {
   const rowGeneration = fake.answers.snapshot.conversation.rowGeneration + 1;
   const conversation = { ...conversationOf([]), rowGeneration, ...(topic !== null && { topic }) };

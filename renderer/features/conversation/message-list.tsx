@@ -69,7 +69,7 @@ interface MessageListProps {
   readonly onInvite: () => void;
 }
 
-/** The list and its overlays. Remounts when the row numbering changes, which invalidates all list state. */
+/** The list and its overlays. Remounts when the row generation changes, which invalidates all list state. */
 export function MessageList(props: MessageListProps) {
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
   return <NumberedList key={rowGeneration} {...props} />;

@@ -48,7 +48,12 @@ export function EarlyMessages() {
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
         ? { ...message, face: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
-        : { ...message, face: self, tick: 'sending', onDelete: () => void deleteEarlyMessage({ index }) },
+        : {
+            ...message,
+            face: self,
+            tick: 'sending',
+            onDelete: () => void deleteEarlyMessage({ index }),
+          },
     ),
   ];
   return (

@@ -22,7 +22,7 @@ const NEAR = 10;
 interface Result extends SearchResult {
   readonly query: string;
   readonly hasOlder: boolean;
-  /** The row numbering to which the hits' positions refer. */
+  /** The row generation to which the hits' positions refer. */
   readonly rowGeneration: number;
   /** Highest final sequence number covered; 0 while older messages are still being indexed. */
   readonly searched: Seq;

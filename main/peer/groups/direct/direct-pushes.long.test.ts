@@ -58,7 +58,10 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   valueOf(await writeTo(ada, 'Choir', 'Invited'));
   await reply('Accepted', 'accept');
   const chat = await reply('Answered', 'accept');
-  ada.session.composer.queueEarlyMessage({ group: ada.session.selected ?? '', text: 'Yes, on Friday' });
+  ada.session.composer.queueEarlyMessage({
+    group: ada.session.selected ?? '',
+    text: 'Yes, on Friday',
+  });
   await until(() => {
     const shown = service.received.map(({ endpoint, text }) => {
       const { body, title } = JSON.parse(text.replace(/\p{Cf}/gu, '')).notification;
