@@ -147,7 +147,7 @@ export type Payload =
   | ({ readonly kind: 'pick' } & OptionPick)
   /** Adds an option to a list, if both have the same author. */
   | ({ readonly kind: 'option' } & AddedOption)
-  /** Closes a list of the same author, or any list if the author is an admin. */
+  /** Closes a list of the same author, or, with `asAdmin`, any list. */
   | ({ readonly kind: 'closing'; readonly asAdmin: boolean } & Closing)
   | ({ readonly kind: 'filing' } & Filing)
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */

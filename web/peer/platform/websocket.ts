@@ -5,7 +5,7 @@ import { runtime } from './runtime.ts';
 /** Names that only a local network resolves. */
 const LOCAL_NAME = /\.(?:arpa|home|internal|lan|local|localdomain|localhost)$/;
 
-/** TLS to a name in the public DNS. If that leads to a private address, only the certificate check stops it. */
+/** Whether the URL uses TLS and a public-looking host name. If that name leads to a private address, only the certificate check stops it. */
 export function looksPublic(text: string, secureProtocol: string): boolean {
   try {
     const { hostname, protocol } = new URL(text);

@@ -46,7 +46,7 @@ export class RequestQueue {
     });
   }
 
-  /** Requests no longer wait for tokens, so that each finds its session ended. */
+  /** Releases all waiting requests; each then sees that its session is closed. */
   close(): void {
     this.#isClosed = true;
     this.#admit();
