@@ -52,6 +52,8 @@ describe.each([
     await page.getByRole('button', { name: otherTab.action }).click();
 
     await sayAndSee(phone, 'before the kill');
+    // SQLite's pool drops a file that the kill has caught while it was being created or deleted.
+    launcher.console.provokes(/Disassociating file with bad digest/);
     await phone.app.kill();
     const back = await restart();
     phone = await Phone.open(launcher, origin, profile);
