@@ -28,7 +28,7 @@ export const onboarding = {
   start: {
     first: {
       title: 'Ein Chat, der eurer Gruppe gehört',
-      body: 'Du brauchst kein Konto. Was du schreibst, ist nur auf den Computern deiner Gruppe.',
+      body: 'Du brauchst kein Konto. Was du schreibst, ist für deine Gruppe verschlüsselt.',
     },
     invite: {
       title: 'Einer Gruppe beitreten',

@@ -24,7 +24,7 @@ export const onboarding = {
   start: {
     first: {
       title: 'A chat that belongs to your group',
-      body: 'You need no account. What you write is only on the computers of your group.',
+      body: 'You need no account. What you write is encrypted for your group.',
     },
     invite: {
       title: 'Join a group',
