@@ -1,6 +1,6 @@
 /**
  * A doorbell: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell the inviter's
- * phone that somebody is waiting to join. It contains none of the subscription's keys, so its holder can neither change the text nor send
+ * phone that a join request is waiting. It contains none of the subscription's keys, so its holder can neither change the text nor send
  * it after the tokens have expired.
  */
 import { DAY_MS, HOUR_MS } from '../durations.ts';

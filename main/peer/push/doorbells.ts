@@ -1,5 +1,5 @@
 /**
- * Builds and sends doorbells: prepared push notifications that tell an inviter's phone that somebody is waiting to join. The inviter puts
+ * Builds and sends doorbells: prepared push notifications that tell an inviter's phone that a join request is waiting. The inviter puts
  * one into the invite's teaser, and the joining peer sends it.
  */
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';

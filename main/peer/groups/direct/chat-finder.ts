@@ -232,7 +232,7 @@ function isFrom({ invitation, person, via }: Received, contact: Contact): boolea
   return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
 }
 
-/** Aliases of a retired device are ignored: otherwise whoever stole it could trick the user into a chat with the thief. */
+/** Aliases of a retired device are ignored: otherwise the thief of that device could pose as its owner in a chat with the user. */
 function isAliasOf(
   { person, via }: Contact,
   aliases: readonly Uint8Array[],
