@@ -9,7 +9,7 @@ import {
   finalTexts,
   namesAt,
   pendingTexts,
-  type Person,
+  Person,
   quit,
   requestToJoin,
   World,
@@ -123,12 +123,11 @@ test('among 30 members the latest pins go before the lists, and leave room for t
   const message = await poll(ada, 'dinner');
   const keys: string[] = [];
   for (let id = 2; id <= 30; id++) {
-    const guest = await world
-      .person(id, `Guest ${id}`)
-      .start({ invite: await linkOf(ada), learner: true });
+    // The guests reach no relay. Their requests for refills would make Ada's backlog depend on timing, and outgrow a burst.
+    const person = new Person(id, `Guest ${id}`, []);
+    const guest = await person.start({ invite: await linkOf(ada), learner: true });
     await until(() => expect(guest.status().mailbox?.state).toBe('on'));
     await until(async () => {
-      await guest.mailbox.flush();
       const entries = await ada.history.entries(1, 1_000);
       expect(entries.filter(({ body }) => body[0] === MAILBOX_KEY)).toHaveLength(id);
     });
