@@ -1,9 +1,9 @@
 /**
  * `npx node bench/browser.ts`: the browser peer in Chromium, with a phone's size, 160 ms round trip and the page's processor
- * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, and the
+ * throttled four times. It measures the first load, *Join* and an opening until the newest message is on screen, scrolling, and the
  * storage of a message. Chromium cannot throttle a worker, so the peer runs at full speed.
  *
- * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only join or open.
+ * Options: --messages N, --with ../other compares with the page of another built checkout, --pairs N, --only join, open or scroll.
  */
 import './set-up.ts';
 import { existsSync } from 'node:fs';
@@ -20,8 +20,11 @@ import { t } from '../shared/i18n/texts.ts';
 import { english } from '../web/peer/i18n/en.ts';
 import { type DistantHost, openDistantHost } from './distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
+import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
 
 const LOAD_MAX_MS = 600_000;
+/** Pixels per wheel event: a finger that drags. */
+const DRAG_PIXELS = 40;
 
 const { values } = readOptions({
   options: {
@@ -31,9 +34,11 @@ const { values } = readOptions({
     only: { type: 'string' },
   },
 });
+const parts = ['join', 'open', 'scroll'] as const;
 const messages = wholeNumber('messages', values.messages);
 const pairs = wholeNumber('pairs', values.pairs);
-const only = values.only === undefined ? null : oneOf('only', values.only, ['join', 'open']);
+const only = values.only === undefined ? null : oneOf('only', values.only, parts);
+const selected = (part: (typeof parts)[number]): boolean => only === null || only === part;
 if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'index.html'))) {
   console.error('--with takes the folder of another checkout that is built.');
   process.exit(2);
@@ -106,10 +111,25 @@ async function loadHistory({ app }: Phone, { newestText }: DistantHost): Promise
   return { 'then the whole history, s': seconds, 'bytes for each message': usage / messages };
 }
 
+/** On a busy machine, a page may never look idle. */
+async function rest({ app }: Phone): Promise<void> {
+  await Promise.race([untilIdle(app.pid), app.page.waitForTimeout(5_000)]);
+}
+
+async function scroll(phone: Phone): Promise<Figures> {
+  await rest(phone);
+  const figures: Record<string, number> = {};
+  for (const pixels of [DRAG_PIXELS, FLING_PIXELS]) {
+    const gaps = await throttled(phone, () => scrollUp(phone.app, pixels));
+    figures[`${pixels} px a step: late frames, %`] = lateShareOf(gaps);
+    figures[`${pixels} px a step: ms between frames`] = gaps.reduce((a, b) => a + b) / gaps.length;
+  }
+  return figures;
+}
+
 async function reopen(phone: Phone): Promise<Figures> {
-  const { page, pid } = phone.app;
-  // On a busy machine, a page may never look idle.
-  await Promise.race([untilIdle(pid), page.waitForTimeout(5_000)]);
+  const { page } = phone.app;
+  await rest(phone);
   return throttled(phone, async () => {
     await page.reload({ waitUntil: 'commit' });
     return { 'opening → newest on screen, ms': await page.evaluate(() => shownAfterMs) };
@@ -118,14 +138,19 @@ async function reopen(phone: Phone): Promise<Figures> {
 
 async function measure(host: DistantHost): Promise<void> {
   const { phone, figures } = await joinAt(host);
-  const all = { ...figures, ...(await loadHistory(phone, host)), ...(await reopen(phone)) };
+  const all = {
+    ...figures,
+    ...(await loadHistory(phone, host)),
+    ...(await reopen(phone)),
+    ...(await scroll(phone)),
+  };
   for (const [what, value] of Object.entries(all))
     console.log(`${what.padEnd(48)} ${value.toFixed(1).padStart(8)}`);
 }
 
 async function compare(sides: readonly [DistantHost, DistantHost]): Promise<void> {
   printHeading(pairs);
-  if (only !== 'open') {
+  if (selected('join')) {
     await inTurns(sides, pairs, async (host) => {
       const { phone, figures } = await joinAt(host);
       await phone.app.kill();
@@ -138,7 +163,9 @@ async function compare(sides: readonly [DistantHost, DistantHost]): Promise<void
     await loadHistory(phone, host);
     return phone;
   };
-  await inTurns(await Promise.all([member(sides[0]), member(sides[1])]), pairs, reopen);
+  const phones = await Promise.all([member(sides[0]), member(sides[1])]);
+  if (selected('open')) await inTurns(phones, pairs, reopen);
+  if (selected('scroll')) await inTurns(phones, pairs, scroll);
 }
 
 try {

@@ -18,10 +18,7 @@ import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { root } from '../scripts/lib/paths.mjs';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
-import { FRAME_MS, scrollUp } from './scrolling.ts';
-
-/** Pixels per wheel event: a fling. */
-const WHEEL_PIXELS = 400;
+import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
 
 const { values } = readOptions({
   options: {
@@ -98,10 +95,9 @@ async function start(side: Side): Promise<Figures> {
 async function scroll(side: Side, when: string): Promise<Figures> {
   return withApp(side, async (app) => {
     const before = processorMsOfAll(app.pid);
-    const gaps = await scrollUp(app, WHEEL_PIXELS);
-    const late = gaps.filter((gap) => gap > FRAME_MS).length;
+    const gaps = await scrollUp(app, FLING_PIXELS);
     return {
-      [`${when}: late frames, %`]: (100 * late) / gaps.length,
+      [`${when}: late frames, %`]: lateShareOf(gaps),
       [`${when}: processor ms for each frame`]: (processorMsOfAll(app.pid) - before) / gaps.length,
     };
   });

@@ -3,7 +3,7 @@
  * of three peers on loopback. Measurements alternate between them, so that background load affects both equally. The
  * table shows the medians, and the median of the per-pair ratios.
  *
- * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, load, catch-up or failover.
+ * Options: --pairs N, --messages N (per load measurement), --only start, join, latency, amend, load, catch-up or failover.
  */
 import './set-up.ts';
 import { existsSync } from 'node:fs';
@@ -24,7 +24,7 @@ const { values } = readOptions({
   },
 });
 
-const parts = ['start', 'join', 'latency', 'load', 'catch-up', 'failover'] as const;
+const parts = ['start', 'join', 'latency', 'amend', 'load', 'catch-up', 'failover'] as const;
 const pairs = wholeNumber('pairs', values.pairs);
 const messages = wholeNumber('messages', values.messages);
 const only = values.only === undefined ? null : oneOf('only', values.only, parts);
@@ -104,6 +104,27 @@ async function latency({ cluster }: Side): Promise<Figures> {
   };
 }
 
+/** Edits and reactions, one at a time, each to a message of its own. */
+async function amend({ cluster }: Side): Promise<Figures> {
+  const peer = cluster.peer(101);
+  const texts = await Promise.all(
+    Array.from({ length: ALONE }, () => peer.say({ cmd: 'send', text: 'a text' })),
+  );
+  const figures: Record<string, number> = {};
+  for (const command of [
+    { cmd: 'edit', text: 'another text' },
+    { cmd: 'react', emoji: '👍' },
+  ]) {
+    await cluster.settled();
+    const before = processorTime(cluster);
+    for (const message of texts) await peer.say({ ...command, message });
+    await cluster.settled();
+    figures[`${command.cmd}: processor ms per 1,000, each peer`] =
+      ((processorTime(cluster) - before) / MEMBERS.length / ALONE) * 1_000;
+  }
+  return figures;
+}
+
 async function load({ cluster }: Side): Promise<Figures> {
   const before = processorTime(cluster);
   const rate = await throughput(cluster.peer(101), { total: messages, inFlight: 1_000 });
@@ -180,6 +201,7 @@ try {
   }
   if (selected('join')) await inTurns(sides, pairs, join);
   if (selected('failover')) await inTurns(sides, pairs, firstFailover);
+  if (selected('amend')) await inTurns(sides, pairs, amend);
   if (selected('latency')) {
     for (const { cluster } of sides) await latencyAlone(cluster.peer(101), WARM_UP);
     await inTurns(sides, pairs, latency);

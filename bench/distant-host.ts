@@ -12,6 +12,12 @@ import { payloadOf } from '../shared/record/payload.ts';
 
 const ROUND_TRIP_MS = 160;
 
+/** Keeps a benchmark's invites out of the user's key store. */
+export const NO_INVITES = {
+  put: () => Promise.resolve({ ok: true, value: null } as const),
+  newest: () => Promise.resolve([]),
+};
+
 export interface DistantHostOptions {
   /** The checkout whose built page is served. The member's own code is always this checkout's. */
   readonly checkout: string;
@@ -65,13 +71,9 @@ export async function openDistantHost(options: DistantHostOptions): Promise<Dist
   // The history's other voters don't exist: no new message would become final, and they are dialled at an unused port.
   const unused = `127.0.0.1:${await freePort()}`;
   const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
-  const inviteStore = {
-    put: () => Promise.resolve({ ok: true, value: null } as const),
-    newest: () => Promise.resolve([]),
-  };
   const place = { id: 1, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null };
   const opened = await openPeer(
-    { ...place, name: null, dial, log, inviteStore, pages: pages.attach },
+    { ...place, name: null, dial, log, inviteStore: NO_INVITES, pages: pages.attach },
     () => undefined,
   );
   if (!opened.ok) throw new Error(opened.error.message);

@@ -7,6 +7,14 @@ const SCROLL_MS = 5_000;
 /** A longer frame time means dropped frames. */
 export const FRAME_MS = 25;
 
+/** Pixels per wheel event: a fling. */
+export const FLING_PIXELS = 400;
+
+/** The share of late frames, percent. */
+export function lateShareOf(gaps: readonly number[]): number {
+  return (100 * gaps.filter((gap) => gap > FRAME_MS).length) / gaps.length;
+}
+
 /** Turns the wheel by `pixels` a step, as fast as the window takes it. Returns the milliseconds between frames. */
 export async function scrollUp(app: AppDriver, pixels: number): Promise<readonly number[]> {
   await app.conversation.hover();
