@@ -127,7 +127,9 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         words={words}
       />
       {isActive && !isTouch && isText(props) && <MessageActions message={props} />}
-      {touch.openSheet !== null && <TouchActions isTabbable={isActive} onOpen={touch.openSheet} />}
+      {touch.openSheet !== null && (
+        <TouchActions isActive={isActive} isSwiped={touch.isSwiped} onOpen={touch.openSheet} />
+      )}
     </article>
   );
 });

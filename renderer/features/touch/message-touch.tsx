@@ -6,7 +6,6 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
-import { IconButton } from '../../ui/icon-button.tsx';
 import { SHEET_ANCHOR, useMessagePopups } from '../message/message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
 
@@ -19,8 +18,8 @@ export function useMessageTouch(message: TextRow | null) {
   );
   const openSheet = message && (() => open({ kind: 'menu', message, anchor: SHEET_ANCHOR }));
   const reply = message && (() => setDraftTarget({ kind: 'reply', message: message.id }));
-  const gestures = useRowGestures(openSheet, isAnswerable ? reply : null);
-  return { openSheet, gestures: message === null ? {} : gestures };
+  const { isSwiped, ...gestures } = useRowGestures(openSheet, isAnswerable ? reply : null);
+  return { isSwiped, openSheet, gestures: message === null ? {} : gestures };
 }
 
 /** `colour` is the author's avatar colour, which the name takes. */
@@ -37,21 +36,28 @@ export function Bubble(props: {
   );
 }
 
-/** The icon that a swipe reveals, and the button that replaces the long press for screen readers and keyboards. */
-export function TouchActions(props: { readonly isTabbable: boolean; readonly onOpen: () => void }) {
+/**
+ * The icon that a swipe reveals, and the button that replaces the long press for screen readers and keyboards.
+ * The icons are rendered only while they can be seen: they would be half of a row's elements.
+ */
+export function TouchActions(props: {
+  readonly isActive: boolean;
+  readonly isSwiped: boolean;
+  readonly onOpen: () => void;
+}) {
   return (
     <>
-      <CornerUpLeft className="swipe-sign" size={22} aria-hidden />
-      <IconButton
-        className="row-more"
-        Icon={Ellipsis}
-        size={16}
-        label={t.message.moreActions}
-        title={undefined}
+      {props.isSwiped && <CornerUpLeft className="swipe-sign" size={22} aria-hidden />}
+      <button
+        type="button"
+        className="icon-button row-more"
+        aria-label={t.message.moreActions}
         aria-haspopup="menu"
-        tabIndex={props.isTabbable ? 0 : -1}
+        tabIndex={props.isActive ? 0 : -1}
         onClick={props.onOpen}
-      />
+      >
+        {props.isActive && <Ellipsis size={16} aria-hidden />}
+      </button>
     </>
   );
 }

@@ -24,6 +24,7 @@ export function TouchMode({ children }: { readonly children: ReactNode }) {
   }, [isTouch]);
   useEffect(() => (isTouch ? followVisualViewport() : undefined), [isTouch]);
   useEffect(() => (isTouch ? followInputKind() : undefined), [isTouch]);
+  useEffect(() => (isTouch ? followFieldFocus() : undefined), [isTouch]);
   return <TouchContext value={isTouch}>{children}</TouchContext>;
 }
 
@@ -39,6 +40,17 @@ function followInputKind(): () => void {
     document.addEventListener(type, mark, { capture: true, signal: end.signal });
   }
   return () => end.abort();
+}
+
+/** Sets `:root[data-field-focused]` if the element that was focused last is a field. */
+function followFieldFocus(): () => void {
+  const mark = (): void => {
+    const isField = document.activeElement?.matches('input, textarea') === true;
+    document.documentElement.toggleAttribute('data-field-focused', isField);
+  };
+  mark();
+  document.addEventListener('focusin', mark);
+  return () => document.removeEventListener('focusin', mark);
 }
 
 /**

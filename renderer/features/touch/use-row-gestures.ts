@@ -1,5 +1,5 @@
 /** The touch gestures of a message: a long press, and a swipe to the right. */
-import { type PointerEvent, type TouchEvent, useEffect, useRef } from 'react';
+import { type PointerEvent, type TouchEvent, useEffect, useRef, useState } from 'react';
 
 /** Duration of a long press, milliseconds. Safari fires no `contextmenu` event for one. */
 const LONG_PRESS_MS = 450;
@@ -20,9 +20,10 @@ interface Gesture {
   kind: 'resting' | 'long-press' | 'swipe' | 'scroll';
 }
 
-/** Returns the row's event handlers. A null callback disables its gesture. */
+/** Returns the row's event handlers, and whether it is being swiped. A null callback disables its gesture. */
 export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() => void) | null) {
   const gesture = useRef<Gesture | null>(null);
+  const [isSwiped, setSwiped] = useState(false);
   useEffect(() => () => clearTimeout(gesture.current?.timer), []);
 
   function end({ currentTarget: row }: PointerEvent<HTMLElement>): void {
@@ -31,9 +32,11 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
     if (gesture.current?.kind !== 'long-press') gesture.current = null;
     row.style.removeProperty('--swiped');
     delete row.dataset['swipe'];
+    setSwiped(false);
   }
 
   return {
+    isSwiped,
     onPointerDown({
       clientX: x,
       clientY: y,
@@ -61,6 +64,7 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
         now.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
       }
       if (now.kind !== 'swipe') return;
+      setSwiped(true);
       row.style.setProperty('--swiped', `${Math.max(0, Math.min(right, SWIPE_DISTANCE))}px`);
       row.dataset['swipe'] = right >= SWIPE_DISTANCE ? 'far' : 'near';
     },
