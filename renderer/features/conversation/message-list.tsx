@@ -69,10 +69,14 @@ interface MessageListProps {
   readonly onInvite: () => void;
 }
 
-/** The list and its overlays. Remounts when the row generation changes, which invalidates all list state. */
+/**
+ * The list and its overlays. Remounts when the row generation changes, which invalidates all list state, and with its first rows,
+ * so that it opens at their end.
+ */
 export function MessageList(props: MessageListProps) {
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
-  return <NumberedList key={rowGeneration} {...props} />;
+  const isEmpty = useChat((state) => rowCount(state.conversation) === 0);
+  return <NumberedList key={`${rowGeneration} ${isEmpty}`} {...props} />;
 }
 
 function NumberedList(props: MessageListProps) {
@@ -488,6 +492,8 @@ function useRows(at: {
       },
       [from, scroller],
     ),
+    // Spares rendering the band's first rows before the jump to its end. A list that fits the window gets no scroll event to correct this.
+    initialOffset: follows && count * ROW_ESTIMATE > innerHeight ? count * ROW_ESTIMATE : 0,
     // The first frame has only the visible rows.
     overscan: useDeferredValue(OVERSCAN, 0),
     paddingStart: 16,
