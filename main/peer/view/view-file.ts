@@ -75,8 +75,9 @@ export function openViewFile<T>(
   begin: (db: SqlDatabase, state: StoredViewState) => T,
 ): T {
   const existing = use(sql.open(folder, VIEW_FILE), (db) => {
+    const isNew = isEmpty(db);
     configure(db);
-    const state = storedState(db);
+    const state = isNew ? createViewSchema(db, group, EMPTY_VIEW) : storedState(db);
     if (state?.group === group) return begin(db, state);
     db.close();
     return null;
@@ -91,7 +92,7 @@ export function openViewFile<T>(
 
 /** Creates the tables in an empty database, and returns its initial state. */
 export function createViewSchema(db: SqlDatabase, group: string, view: ViewState): StoredViewState {
-  db.exec(LAYOUT);
+  db.transaction(() => db.exec(LAYOUT)).immediate();
   return { group, view, hash: '', indexed: 0 };
 }
 
@@ -110,9 +111,13 @@ function use<T>(db: SqlDatabase, begin: (db: SqlDatabase) => T): T {
   }
 }
 
+function isEmpty(db: SqlDatabase): boolean {
+  return db.pragma('page_count', { simple: true }) === 0;
+}
+
 function configure(db: SqlDatabase): void {
   // Returns the pages of deleted proofs to the file system. It must precede the first write to a new file.
-  if (db.pragma('page_count', { simple: true }) === 0) db.pragma('auto_vacuum = FULL');
+  if (isEmpty(db)) db.pragma('auto_vacuum = FULL');
   db.pragma('journal_mode = WAL');
   // A power cut may lose the last commits, but corrupts nothing.
   db.pragma('synchronous = NORMAL');
@@ -123,7 +128,7 @@ function configure(db: SqlDatabase): void {
   db.pragma('wal_checkpoint(TRUNCATE)');
 }
 
-/** Null for a new file, and for one of another version. */
+/** Null for a file of another version, and for one without a state. */
 function storedState(db: SqlDatabase): StoredViewState | null {
   if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;

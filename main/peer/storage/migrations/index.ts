@@ -1,5 +1,5 @@
 /**
- * Schema migrations of the log's database. A released migration never changes. Each runs in one transaction that also
+ * Schema migrations of the log's database. A released migration never changes. The missing ones run in one transaction that also
  * sets the schema version, so a crash leaves either the old layout or the new one. A database from a newer program is
  * refused.
  */
@@ -40,11 +40,10 @@ export function schemaVersion(db: SqlDatabase): number {
 
 /** Runs the missing migrations. The version must be at most {@link SCHEMA_VERSION}. */
 export function migrate(db: SqlDatabase): void {
-  for (let version = schemaVersion(db) || UNRELEASED; version < SCHEMA_VERSION; version++) {
-    const step = migrations[version - UNRELEASED] ?? '';
-    db.transaction(() => {
-      db.exec(step);
-      db.pragma(`user_version = ${version + 1}`);
-    }).immediate();
-  }
+  const missing = migrations.slice((schemaVersion(db) || UNRELEASED) - UNRELEASED);
+  if (missing.length === 0) return;
+  db.transaction(() => {
+    for (const step of missing) db.exec(step);
+    db.pragma(`user_version = ${SCHEMA_VERSION}`);
+  }).immediate();
 }
