@@ -154,7 +154,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     checked,
     core,
     group,
-    holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.whenAnswered()),
+    holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.headStart()),
     identity,
     lifecycle,
     metadata,

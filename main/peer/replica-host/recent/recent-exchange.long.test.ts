@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { keyOf, messageOf } from '../../../../shared/protocol/testing/entries.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
@@ -70,18 +70,20 @@ describe('the limits of the exchange', () => {
     expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);
   });
 
-  test('a catch-up waits for the first answer, but not for ever', async () => {
-    const [answered, ignored] = [connect(), connect()];
-    expect(answered.exchange.whenAnswered()).toBeNull();
-    for (const { exchange } of [answered, ignored]) exchange.noteCommit(2, 9_000);
-    const ends = [];
-    const waits = Object.entries({ ignored, answered }).map(([name, { exchange }]) =>
-      exchange.whenAnswered().then(() => ends.push(name)),
-    );
-    answered.take(REPLY);
-    await Promise.all(waits);
-    expect(ends).toEqual(['answered', 'ignored']);
-    expect(answered.exchange.whenAnswered()).toBeNull();
+  test('the first request has a head start over a catch-up, which ends also without an answer', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { exchange } = connect();
+    expect(exchange.headStart()).toBeNull();
+    exchange.noteCommit(2, 9_000);
+    const ended = vi.fn();
+    void exchange.headStart().then(ended);
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(ended).not.toHaveBeenCalled();
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(ended).toHaveBeenCalled();
+    exchange.noteCommit(2, 19_000);
+    expect(exchange.headStart()).toBeNull();
   });
 
   test('a burst of requests gets two answers, and none if they are not a member’s', () => {

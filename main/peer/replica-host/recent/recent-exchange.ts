@@ -10,7 +10,6 @@ import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
 import { FRAME_BYTES_MAX } from '../../network/limits.ts';
-import { withTimeout } from '../../with-timeout.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
@@ -22,8 +21,8 @@ import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 export const LAG_THRESHOLD = 2_000;
 /** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
 const ASK_AGAIN_MS = 2_500;
-/** The longest time for which a catch-up waits for the answer, milliseconds. */
-const ANSWER_WAIT_MS = 1_500;
+/** The time from the first request in which a phone can fetch, verify and draw the answer; milliseconds. */
+const HEAD_START_MS = 2_500;
 /** Rate limit on the answers to one member. Further requests are ignored. */
 const ANSWERS = { rate: 0.5, capacity: 2 };
 /** Backpressure: a member's requests are ignored while more than this is queued for it. */
@@ -55,7 +54,6 @@ export class RecentExchange {
   #answeredTo: Seq = 0;
   #askedAt = -Infinity;
   #firstAskedAt: number | null = null;
-  #onAnswered = (): void => undefined;
 
   constructor(deps: RecentExchangeDeps) {
     this.#deps = deps;
@@ -83,11 +81,11 @@ export class RecentExchange {
     this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
   }
 
-  /** Resolves when the answer to the first request has been applied, or is overdue; null if none is awaited. */
-  whenAnswered(): Promise<void> | null {
-    const leftMs = (this.#firstAskedAt ?? -Infinity) + ANSWER_WAIT_MS - monotonicNow();
-    if (this.#answeredTo > 0 || leftMs <= 0) return null;
-    return withTimeout(new Promise<void>((resolve) => (this.#onAnswered = resolve)), leftMs);
+  /** Resolves when a catch-up would no longer compete with the first answer for the thread; null if it would not now. */
+  headStart(): Promise<void> | null {
+    const leftMs = (this.#firstAskedAt ?? -Infinity) + HEAD_START_MS - monotonicNow();
+    if (leftMs <= 0) return null;
+    return new Promise((resolve) => void setTimeout(resolve, leftMs));
   }
 
   /** False for a malformed frame, which closes the connection. */
@@ -104,7 +102,7 @@ export class RecentExchange {
     if (!frame.messages.every((message) => group.signatures?.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
     // A log may hold records with invalid signatures, so these are no fault of the sender.
-    void detached.addUnlessLogged(frame.messages.filter(group.isSigned)).then(this.#onAnswered);
+    void detached.addUnlessLogged(frame.messages.filter(group.isSigned));
     return true;
   };
 
