@@ -97,6 +97,20 @@ function entryIsNotImported(): Plugin {
   };
 }
 
+/** Spares page and worker markdown-it's table of HTML entities, 16 kB each: shared/markup/markdown.ts decodes none. */
+function withoutEntities(): Plugin {
+  const stub = '\0no-entities';
+  return {
+    name: 'without-entities',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /^entities$/ },
+      handler: (_id, importer) => (importer?.includes('/markdown-it/') === true ? stub : null),
+    },
+    load: (id) => (id === stub ? 'export const decodeHTMLStrict = (text) => text;' : null),
+  };
+}
+
 /** Chunk groups that keep the startup code in few files: each extra file of the page or the worker could cost a phone a round trip. */
 const PAGE_START = { name: 'start', tags: ['$initial' as const] };
 const LAUNCH = { name: 'launch', test: /web[\\/]peer[\\/]page[\\/]launch\.ts$/, priority: 1 };
@@ -134,6 +148,7 @@ export const webPeerConfig: InlineConfig = {
   cacheDir: `${root}node_modules/.vite`,
   plugins: [
     react(),
+    withoutEntities(),
     contentSecurityPolicy(),
     launchFirst(),
     oldBrowserNotice(),
@@ -141,7 +156,7 @@ export const webPeerConfig: InlineConfig = {
   ],
   worker: {
     format: 'es',
-    plugins: () => [entryIsNotImported()],
+    plugins: () => [entryIsNotImported(), withoutEntities()],
     rolldownOptions: { output: { codeSplitting: { groups: [WORKER_START] } } },
   },
   build: {

@@ -2,6 +2,8 @@
  * Rewords a catalogue for a browser, which may run on a phone: the user's own “computer” becomes a “device”. Other
  * members' computers keep their name.
  */
+import { lazy } from '../lazy.ts';
+
 type Rule = readonly [pattern: RegExp, replacement: string];
 
 export const DEVICE_WORDING = {
@@ -41,7 +43,12 @@ export function reworded<Part>(part: Part, rules: readonly Rule[]): Part {
     ) as Part;
   }
   if (typeof part !== 'object' || part === null) return part;
-  return Object.fromEntries(
-    Object.entries(part).map(([key, value]) => [key, reworded(value, rules)]),
-  ) as Part;
+  // On first use: rewording both catalogues whole would delay a phone's first screen.
+  const copy = {};
+  for (const [key, value] of Object.entries(part))
+    Object.defineProperty(copy, key, {
+      enumerable: true,
+      get: lazy(() => reworded<unknown>(value, rules)),
+    });
+  return copy as Part;
 }

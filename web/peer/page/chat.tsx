@@ -56,15 +56,15 @@ export function openChat(
 ): ReactElement {
   const port = lastScreen === null ? worker : holdUntilOpen(worker, lastScreen.app.selected);
   if (lastScreen === null) void restoreHeldTexts(worker);
+  const link = invitationInAddress();
   const updates = new PageUpdates();
-  void updates.watch(() => usePage.setState({ isUpdateReady: true }));
+  void updates.watch(link !== null, () => usePage.setState({ isUpdateReady: true }));
   const installUpdate = async (): Promise<void> => {
     await saveDrafts();
     await port.ask({ kind: 'close' });
     updates.take();
   };
   const bridge = createBridge(port, onJoined);
-  const link = invitationInAddress();
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
     void bridge.getApp({}).then(({ selected }) => {

@@ -1,10 +1,13 @@
 /** Registers the service worker, and detects and activates its updates. */
 
+/** The files that load on demand are megabytes, so a join gets the network to itself for this long; milliseconds. */
+const JOIN_MS = 10_000;
+
 export class PageUpdates {
   #registration: ServiceWorkerRegistration | null = null;
 
   /** Does nothing where there are no service workers, as on plain http. `onReady`: a new build is installed. */
-  async watch(onReady: () => void): Promise<void> {
+  async watch(isJoining: boolean, onReady: () => void): Promise<void> {
     if (!('serviceWorker' in navigator)) return;
     // Without a service worker the page still works while its server is reachable.
     const registration = await navigator.serviceWorker
@@ -22,7 +25,7 @@ export class PageUpdates {
     // Completes the cache after the first load, and whenever the page returns, since a download may have failed.
     const complete = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
-    complete();
+    setTimeout(complete, isJoining ? JOIN_MS : 0);
     // The browser checks for updates on navigation, and an installed page may run for weeks without one.
     addEventListener('visibilitychange', () => {
       if (document.hidden) return;

@@ -7,6 +7,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Crypto } from '../../../main/peer/platform/crypto.ts';
 import { verify } from './ed25519.ts';
+import { createMemo } from './memo.ts';
 
 /** The most that one call of `getRandomValues` fills. */
 const RANDOM_BYTES_MAX = 65_536;
@@ -14,6 +15,9 @@ const RANDOM_BYTES_MAX = 65_536;
 const DRAWN = 2 ** 48;
 
 const web = globalThis.crypto;
+
+/** By the hash of the seed. Deriving one takes milliseconds, and an invite link is parsed for each update of the group list. */
+const publicKeys = createMemo<Uint8Array>(100);
 
 function randomFill(bytes: Uint8Array): Uint8Array {
   for (let at = 0; at < bytes.length; at += RANDOM_BYTES_MAX) {
@@ -53,7 +57,7 @@ export const crypto: Crypto = {
   signingKey(seed) {
     const secret = new Uint8Array(seed);
     return {
-      publicKey: ed25519.getPublicKey(secret),
+      publicKey: publicKeys(bytesToHex(sha256(secret)), () => ed25519.getPublicKey(secret)).slice(),
       sign: (message) => ed25519.sign(message, secret),
     };
   },

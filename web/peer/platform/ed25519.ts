@@ -5,20 +5,35 @@
  */
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
-import { bytesToNumberLE, equalBytes } from '@noble/curves/utils.js';
+import { bytesToHex, bytesToNumberLE, equalBytes } from '@noble/curves/utils.js';
 import { sha512 } from '@noble/hashes/sha2.js';
+import { createMemo } from './memo.ts';
 
 const { Point } = ed25519;
 const POINT_BYTES = 32;
+
+/** A check takes milliseconds, and signatures recur: an invite's in each of its admissions, a record's when it becomes final. */
+const verdicts = createMemo<boolean>(1_000);
 
 /** Accepts if S is reduced and [S]B − [k]A encodes to the very bytes of R. */
 export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
   if (publicKey.length !== POINT_BYTES || signature.length !== 2 * POINT_BYTES) return false;
   const r = signature.subarray(0, POINT_BYTES);
+  const digest = sha512.create().update(r).update(publicKey).update(message).digest();
+  // The digest covers the key and the message.
+  const name = bytesToHex(digest) + bytesToHex(signature);
+  return verdicts(name, () => satisfiesEquation(publicKey, digest, signature));
+}
+
+function satisfiesEquation(
+  publicKey: Uint8Array,
+  digest: Uint8Array,
+  signature: Uint8Array,
+): boolean {
+  const r = signature.subarray(0, POINT_BYTES);
   const s = bytesToNumberLE(signature.subarray(POINT_BYTES));
   const key = decodeKey(publicKey);
   if (key === null || s >= Point.Fn.ORDER) return false;
-  const digest = sha512.create().update(r).update(publicKey).update(message).digest();
   const k = bytesToNumberLE(digest) % Point.Fn.ORDER;
   // Strauss–Shamir shares the doublings, and needs no table of the base point.
   return equalBytes(mulAddUnsafe(Point, [Point.BASE, key.negate()], [s, k]).toBytes(), r);

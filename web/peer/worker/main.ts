@@ -1,8 +1,10 @@
 /** Starts the worker, which is to the page what the main process is to the app's window. */
 import { NewerSettingsError } from '../../../main/peer/groups/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
+import { migrate } from '../../../main/peer/storage/migrations/index.ts';
 import { LAST_SCREEN_FILE } from '../last-screen.ts';
 import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
+import { sql } from '../platform/sql.ts';
 import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
@@ -26,10 +28,13 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
-/** The first signature builds a table, and the first check compiles code. That can be done while the user types a name. */
-function warmUpSignatures(): void {
+/** The first signature builds a table; the first check and the first statements compile code. That can be done while the user types a name. */
+function warmUp(): void {
   const [identity, bytes] = [createIdentity(), new Uint8Array(0)];
   verifySignature(identity.publicKey, bytes, identity.sign(bytes));
+  const db = sql.openTemporary('memory');
+  migrate(db);
+  db.close();
 }
 
 async function start(facts: PageFacts): Promise<BrowserHost | null> {
@@ -47,7 +52,7 @@ async function start(facts: PageFacts): Promise<BrowserHost | null> {
     }
     const host = new BrowserHost(facts, { ...storage, screenFile }, postWhenSaved(storage));
     post({ kind: 'started', retention: storage.retention });
-    if (facts.invite !== null) setTimeout(warmUpSignatures);
+    if (facts.invite !== null) setTimeout(warmUp);
     return host;
   } catch (error) {
     const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';
