@@ -104,6 +104,14 @@ test('texts that no letter has claimed ring once, and never by a repost or after
   expect([restarted.dutyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
 });
 
+test.each(['ada', 'ben'])('the throttle ends while the device of %s sleeps', (writer) => {
+  const { now, rings, say, ...peers } = group();
+  say(peers.ada, 'good night');
+  now.wall += 6 * 3_600_000;
+  say(peers[writer], 'good morning');
+  expect(rings).toEqual(['0 good night ×1', '0 good morning ×1']);
+});
+
 test('two letters that cross do not silence each other', () => {
   const { ada, ben, hear, now, pass, rings } = group();
   const [one, two] = [ada, ben].map((peer) => peer.claim([hear('hi').id], 'carried', now));

@@ -139,7 +139,10 @@ export class Ringer {
   #ownClaims: readonly OwnClaim[] = [];
   /** The alerts for which a push service has accepted a push. */
   readonly #sent = new WeakSet<Alert>();
-  /** When any peer last sent a push notification to each device, keyed by `recipientOf`. */
+  /**
+   * When any peer last sent a push notification to each device, keyed by `recipientOf`. On the wall clock, because the monotonic one stands
+   * still while this device sleeps.
+   */
   readonly #rungAt = new Map<number, number>();
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
@@ -176,7 +179,7 @@ export class Ringer {
     if (claim.released.length > 0) this.#rungAt.clear();
     const age = now.wall - claim.at;
     for (const device of age > -SKEW_MS && age < QUIET_MS ? claim.rung : [])
-      this.#rungAt.set(device, now.monotonic - Math.max(0, age));
+      this.#rungAt.set(device, now.wall - Math.max(0, age));
     if (!this.#ledger.apply(claim) || !this.isWaiting) return;
     // Another peer has claimed a newer message, and will send the trailing push. So this peer drops those of its throttled batches that
     // contain no mention.
@@ -276,7 +279,8 @@ export class Ringer {
         continue;
       this.#batches.delete(key);
       // A trailing push starts no throttle, because the first message after a quiet period must always trigger a notification.
-      if (newest.kind === 'text' && !isTrailing) this.#rungAt.set(recipientOf(device), lastAt);
+      if (newest.kind === 'text' && !isTrailing)
+        this.#rungAt.set(recipientOf(device), now.wall - (now.monotonic - lastAt));
       rings.push({ subscriber, shown: mention ?? newest, alerts, failures });
     }
     return rings;
@@ -334,8 +338,8 @@ export class Ringer {
     return this.#subscribers().filter(({ rungBy }) => rungBy === ringer);
   }
 
-  #isThrottled(device: PeerKey, { monotonic }: Now): boolean {
-    return monotonic - (this.#rungAt.get(recipientOf(device)) ?? -Infinity) < QUIET_MS;
+  #isThrottled(device: PeerKey, { wall }: Now): boolean {
+    return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < QUIET_MS;
   }
 
   #enqueue(
