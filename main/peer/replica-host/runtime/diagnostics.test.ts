@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { probeAddress, groupSeedsByHost } from './diagnostics.ts';
+import { network } from '#platform/network';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Diagnostics, probeAddress, groupSeedsByHost } from './diagnostics.ts';
 
 test('seeds with the same peer id are one host, in any order', () => {
   const seeds = ['7:10.0.0.5:6001', '8:10.0.0.6:6001', '7:[fd00::5]:6001', '10.0.0.9:6001'];
@@ -13,4 +14,17 @@ test('seeds with the same peer id are one host, in any order', () => {
 test('an address that this peer has itself belongs to a computer in another network', async () => {
   const place = { host: '192.0.2.7', port: 6001 };
   expect(await probeAddress(place, place)).toBe('other-network');
+});
+
+test('only current members are probed', async () => {
+  const probe = vi.spyOn(network, 'probePort').mockResolvedValue('not-running');
+  onTestFinished(() => probe.mockRestore());
+  const members = [{}, {}, { removed: true }, { departed: true }, { uninvited: true }].map(
+    (part, id) => ({ id, name: `${id}`, address: `127.0.0.1:${6000 + id}`, ...part }),
+  );
+  await new Diagnostics({
+    network: { listenBeyondLoopback: () => {}, listening: null },
+    status: { current: () => ({ id: 0, members, peers: [] }) },
+  }).test();
+  expect(probe.mock.calls.map(([{ port }]) => port)).toEqual([6001]);
 });

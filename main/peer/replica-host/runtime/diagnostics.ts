@@ -4,7 +4,12 @@
  */
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../../shared/diagnostics/findings.ts';
-import { isAdmittedMember, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import {
+  isAdmittedMember,
+  isCurrentMember,
+  type PeerId,
+  type PeerKey,
+} from '../../../../shared/model.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
 import {
   type Address,
@@ -134,7 +139,8 @@ export class Diagnostics {
     const { id, members, peers } = this.#deps.status.current();
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
-      .filter((member) => member.id !== id && !linked.has(member.id) && member.departed !== true)
+      .filter((member) => member.id !== id && !linked.has(member.id))
+      .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
       .filter(({ address }) => address !== '')
       .map(({ address, name }) => ({ who: name, address }));
   }
