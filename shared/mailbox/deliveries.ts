@@ -3,6 +3,7 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import { CHECKPOINT, FEATURES, LEARNER, MAILBOX_KEY, MEMBER_NAME, PUSH } from '../record/record.ts';
 import { type Head, recipientOf } from './letter.ts';
+import type { Needs } from './needs.ts';
 import type { OwnRecord } from './state.ts';
 import type { MailDelivery } from './status.ts';
 
@@ -73,19 +74,20 @@ export class Deliveries {
       .map(({ id }) => id);
   }
 
-  /**
-   * The delivery state of the user's newest records. `members` lists the group's devices without this one. `leftFor` returns the absent
-   * devices that can fetch a record from two relays.
-   */
+  /** The delivery state of the user's newest records. `members` lists the group's devices without this one. */
   report(
     members: readonly PeerKey[],
-    leftFor: (id: MessageId) => readonly PeerKey[],
+    needs: Pick<Needs, 'isStranded' | 'leftFor'>,
   ): readonly MailDelivery[] {
     const count = Math.floor(NAMES_MAX / Math.max(1, members.length));
-    return this.#records.slice(-count).map(({ deliveredTo, id }) => ({
-      message: id,
-      leftFor: leftFor(id).filter((key) => !deliveredTo.includes(recipientOf(key))),
-      deliveredTo: members.filter((key) => deliveredTo.includes(recipientOf(key))),
-    }));
+    return this.#records.slice(-count).map((record) => {
+      const isDelivered = (key: PeerKey): boolean => record.deliveredTo.includes(recipientOf(key));
+      return {
+        message: record.id,
+        leftFor: needs.leftFor(record.id).filter((key) => !isDelivered(key)),
+        deliveredTo: members.filter(isDelivered),
+        ...(needs.isStranded(record) && { isStranded: true }),
+      };
+    });
   }
 }

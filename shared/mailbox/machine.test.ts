@@ -146,6 +146,21 @@ test('a day before the relays drop a text, it counts as gone and is posted again
   expect(plan({ isFlushing: true }).task).toBe('repair');
 });
 
+test('an expired text for a silent device is stranded until that device is heard', () => {
+  const { claims, hear, now, post, write } = adaWith();
+  const stranded = () => claims().deliveries.map(({ isStranded }) => isStranded === true);
+  hear({});
+  write();
+  post();
+  expect(stranded()).toEqual([false]);
+  now.wall += 30 * DAY_MS;
+  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
+  write();
+  expect(stranded()).toEqual([true, false]);
+  hear({});
+  expect(stranded()).toEqual([false, false]);
+});
+
 test('a refill is answered once, and not beyond the day’s budget', () => {
   const { hear, now, plan, post, state, write } = adaWith();
   write();

@@ -387,7 +387,7 @@ export class MailMachine {
     const needs = new Needs(this.#state, this.group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
     return {
-      deliveries: this.deliveries.report(others, (id) => needs.leftFor(id)),
+      deliveries: this.deliveries.report(others, needs),
       unposted: this.#state.own.filter((one) => one.isContent && needs.isUnposted(one)).length,
     };
   }

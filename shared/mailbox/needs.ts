@@ -303,6 +303,16 @@ export class Needs {
     });
   }
 
+  /** See `MailDelivery.isStranded`. */
+  isStranded(record: OwnRecord): boolean {
+    const deposits = this.#byId.get(record.id) ?? [];
+    const waiting = this.#readers.filter(
+      ({ recipient }) => !record.deliveredTo.includes(recipient),
+    );
+    const canFetch = ({ fetchable }: Reader): boolean => deposits.some((one) => fetchable.has(one));
+    return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
+  }
+
   /** The absent devices that can fetch a record from two relays, whichever list they read. */
   leftFor(id: MessageId): readonly PeerKey[] {
     const deposits = this.#byId.get(id) ?? [];

@@ -80,6 +80,8 @@ export interface MailDelivery {
   readonly leftFor: readonly string[];
   /** The members whose receipts or heartbeats show that they have stored the message. */
   readonly deliveredTo: readonly string[];
+  /** No absent member outside `deliveredTo` can fetch the message, and no post of it is due: typically it has expired, and they are silent. */
+  readonly isStranded?: true;
 }
 
 interface FileReach {

@@ -32,6 +32,7 @@ const onServers = (part) => ({ mail: { kind: 'stored', copies: 2, receivedBy: []
 test.each([
   ['is nowhere else', {}, 'Sending…'],
   ['waits on relays', { mail: left }, 'Sent'],
+  ['has expired there, and is not posted again', { mail: { isStranded: true } }, null],
   ['is on her phone', { mail: { ...left, deliveredTo: [annsPhone] } }, 'Sent'],
   ['is ordered with only her phone connected', { group: { peers: [peer(4)] } }, 'Sending…'],
   ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Delivered'],

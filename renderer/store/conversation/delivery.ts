@@ -86,7 +86,10 @@ function deliveryByMail(
   if (oldest !== undefined && id < oldest.message)
     return oldest.deliveredTo.some((key) => !isSelf(status, key)) ? DELIVERED : null;
   const isPosted = status.mailbox?.unposted === 0;
-  if (deliveries.some(({ message }) => message === id)) {
+  const tracked = deliveries.find(({ message }) => message === id);
+  if (tracked !== undefined) {
+    // It is neither being sent nor waiting in the mailbox.
+    if (tracked.isStranded === true) return null;
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canLeaveMail(status) ? SENT : SENDING;
   }
