@@ -67,7 +67,7 @@ export interface MailboxStatus {
   readonly isRequestPosted?: boolean;
   /** While `joining`: a read of the relays in this run has brought no welcome. */
   readonly isUnanswered?: true;
-  /** While `joining`: the invite has expired, or a notice says that it is revoked or used up. A welcome still counts. */
+  /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */
   readonly isRequestRefused?: true;
   /** While `joining`: the description and the pinned messages, as the inviter has left them for this invite. */
   readonly teaser?: Teaser;

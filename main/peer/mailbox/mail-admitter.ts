@@ -1,5 +1,4 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
-import { DAY_MS } from '../../../shared/durations.ts';
 import { staggerMsOf } from '../../../shared/mailbox/planner.ts';
 import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../shared/model.ts';
@@ -29,8 +28,6 @@ import type { MailStore } from './mail-store.ts';
 const INVITES_MAX = 64;
 /** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
-/** An invite's creator watches it for this long after it expires, to learn who asked too late. Relays keep join requests no longer. */
-const OWN_WATCH_MS = 14 * DAY_MS;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 /** Other members may be reading a request younger than this at the same moment, so each member handles it after a staggered delay. */
@@ -85,15 +82,15 @@ export class MailAdmitter {
     const { current, roster } = group;
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
     const wall = wallNow();
-    const unexpired = [...(roster?.invites.values() ?? [])].filter(
-      ({ maker, until }) =>
-        until === 0 || until > wall - (maker === group.self ? OWN_WATCH_MS : INVITE_GRACE_MS),
+    // An invite's creator goes on watching it, because a joining peer repeats its request until it is answered.
+    const invites = [...(roster?.invites.values() ?? [])].filter(
+      ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );
-    const open = unexpired.filter(
+    const open = invites.filter(
       (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,
     );
     this.#open = new Set(open.map(({ key }) => key));
-    const ended = unexpired.filter(({ key }) => !this.#open.has(key));
+    const ended = invites.filter(({ key }) => !this.#open.has(key));
     const known = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
     const watched =
       current === null || !hasHistory

@@ -1,7 +1,6 @@
 /** The joining peer's side of joining by mail: posts its request, reads the teaser, notices a refusal, and authenticates the welcome. */
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { SignedSubscription } from '../../../shared/push/section.ts';
@@ -127,18 +126,25 @@ export class MailJoiner {
    * Call it when reading the relays has brought no welcome. The request is marked as refused only if `isComplete`: all relays were read.
    */
   noteUnanswered(isComplete: boolean): void {
-    const { invite, onChange, state } = this.#deps;
+    const { onChange, state } = this.#deps;
     const { joining } = state.data;
-    const { until } = invite.ticket.invite;
-    const deadline = until + (joining?.requestedAt === 0 ? 0 : INVITE_GRACE_MS);
     this.#isUnanswered = true;
     this.#ringAlarm.within(DOORBELL_DELAY_MS);
-    const hasEnded = this.#hasNotice || (until !== 0 && wallNow() > deadline);
-    if (joining !== null && isComplete && hasEnded) {
+    if (joining !== null && isComplete && (this.#hasNotice || this.#isTooLate)) {
       joining.isRefused = true;
       state.changed();
     }
     onChange();
+  }
+
+  /**
+   * The invite has expired before any request was posted. A request that was posted in time may have been granted, and then asking again
+   * brings a new welcome.
+   */
+  get #isTooLate(): boolean {
+    const { invite, state } = this.#deps;
+    const { until } = invite.ticket.invite;
+    return state.data.joining?.requestedAt === 0 && until !== 0 && wallNow() > until;
   }
 
   close(): void {
@@ -150,11 +156,9 @@ export class MailJoiner {
 
   /** Posts the join request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
   async post(): Promise<void> {
-    const { greetings, invite, state } = this.#deps;
+    const { greetings, state } = this.#deps;
     const { joining } = state.data;
-    const { until } = invite.ticket.invite;
-    // A request that was made in time may have been granted, and then asking again brings a new welcome.
-    if (joining === null || (joining.requestedAt === 0 && until !== 0 && wallNow() > until)) return;
+    if (joining === null || this.#isTooLate) return;
     this.#alarm.clear();
     greetings.addQueued();
     await (this.#queuedPost ??= this.#postOnce(joining));

@@ -1,5 +1,5 @@
 /**
- * Tells joining peers by mail that their invite is revoked or used up. A notice is a list of *marks*, the 32-byte ids of the refused
+ * Tells joining peers by mail that their invite has ended. A notice is a list of *marks*, the 32-byte ids of the refused
  * requests, padded with random bytes.
  */
 import { bytesEqual } from '../../../shared/protocol/types.ts';

@@ -81,6 +81,38 @@ test('an invite admits by mail once and during its grace, and the others learn t
   expect(again.status().mailbox?.isRequestRefused).toBeUndefined();
 });
 
+test('long after its invite has expired, a request waits for a new welcome or a notice', async () => {
+  const world = await World.create();
+  const [ada, mia, zoe] = [world.person(9, 'Ada'), world.person(1, 'Mia'), world.person(2, 'Zoe')];
+  let host = await ada.startAndRead();
+  const terms = { until: Date.now() + DAY_MS, uses: 0 };
+  const { link: invite } = valueOf(await host.membership.makeInvite(terms));
+  await quit(host);
+  await requestToJoin(mia, invite);
+  host = await ada.startAndRead();
+  await until(() => expect(namesAt(host)).toContain('Mia'));
+  await quit(host);
+  await requestToJoin(zoe, invite);
+
+  letPass(20 * DAY_MS);
+  for (const relay of world.relays) relay.lose();
+  const guests = [await mia.startAndRead({ invite }), await zoe.startAndRead({ invite })];
+  await until(() => expect(world.events).toHaveLength(2));
+  for (const guest of guests) {
+    await until(() => expect(guest.status().mailbox?.isUnanswered).toBe(true));
+    expect(guest.status().mailbox?.isRequestRefused).toBeUndefined();
+    await guest.leave();
+  }
+
+  host = await ada.startAndRead();
+  await until(() => expect(host.status().turnedAway).toMatchObject([{ name: 'Zoe' }]));
+  await quit(host);
+  const [admitted, refused] = [await mia.start({ invite }), await zoe.start({ invite })];
+  await until(() => expect(admitted.status().mailbox?.state).toBe('on'));
+  await until(() => expect(refused.status().mailbox?.isRequestRefused).toBe(true));
+  expect(JSON.stringify(mia.events)).not.toContain('isRequestRefused');
+});
+
 test('a newcomer without the history gets it over a later connection, with its own text once', async () => {
   const history = Array.from({ length: 300 }, (_, i) => `${i} ${'x'.repeat(200)}`);
   const [ada, ben] = await (await World.create()).pairByMail(history);
