@@ -30,6 +30,11 @@ export interface RelayStatus {
   readonly isReplaced?: true;
 }
 
+/** Whether it is pointless to wait for a relay's events. */
+export function isRelayOut({ state }: RelayStatus): boolean {
+  return state === 'unreachable' || state === 'forbidden';
+}
+
 /** The result of writing an event to a relay and reading it back on a new socket. Only `keeps` passes. */
 export interface RelayProbe {
   readonly url: string;

@@ -49,6 +49,8 @@ export class MailJoiner {
   readonly #abort = new AbortController();
   readonly #alarm = new Alarm(() => void this.post());
   readonly #ringAlarm = new Alarm(() => void this.#ring());
+  /** No earlier run has posted a request, so no welcome can be waiting on the relays. */
+  readonly #isFirstRequest: boolean;
   #ringing: Promise<void> | null = null;
   /** The post that still waits for the rate limit; null once its request is built. */
   #queuedPost: Promise<void> | null = null;
@@ -66,35 +68,49 @@ export class MailJoiner {
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
-    this.teasers = new TeaserReader(deps.relays, deps.invite, () => {
-      this.#ringAlarm.within(DOORBELL_DELAY_MS);
-      deps.onChange();
-    });
+    this.teasers = new TeaserReader(deps.relays, deps.invite, () => this.#noteChange());
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
+    this.#isFirstRequest = requestedAt === 0;
     // The greetings may have been posted with an earlier invite.
-    if (requestedAt === 0) deps.greetings.markUnposted();
+    if (this.#isFirstRequest) deps.greetings.markUnposted();
     const waitMs = deps.greetings.isDue
       ? 0
       : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
     this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
+    if (deps.state.machine.pacing.isPageHidden) void this.flush();
   }
 
-  /**
-   * Posts the join request now, unless a relay already has it with all greetings. Sends the push notification to the inviter without the
-   * usual delay, since this peer may be about to stop.
-   */
+  /** Posts a due join request and rings the inviter without the usual delays, since this peer may be about to stop. */
   async flush(): Promise<void> {
-    const { greetings, state } = this.#deps;
-    if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
+    await this.postIfDue();
     await this.#ring();
   }
 
-  /** Sends the inviter one push notification for a posted join request that has no answer. A failed push is retried in the next run. */
+  /** Posts the join request now, unless a relay already has it with all greetings. */
+  async postIfDue(): Promise<void> {
+    const { greetings, state } = this.#deps;
+    if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
+  }
+
+  /** The request is posted, has no answer, and has not rung yet. */
+  get #mayRing(): boolean {
+    const { joining } = this.#deps.state.data;
+    if (joining === null || joining.requestedAt === 0 || this.#abort.signal.aborted) return false;
+    if (this.#hasNotice || (joining.hasRung ?? joining.isRefused) === true) return false;
+    return this.#isFirstRequest || this.#isUnanswered;
+  }
+
+  #noteChange(): void {
+    if (this.#mayRing) this.#ringAlarm.within(DOORBELL_DELAY_MS);
+    this.#deps.onChange();
+  }
+
+  /** Sends the inviter one push notification. A failed push is retried in the next run. */
   async #ring(): Promise<void> {
+    if (this.#mayRing) await this.teasers.whenRead();
     const { doorbells, state } = this.#deps;
     const [{ doorbell }, { joining }] = [this.teasers, state.data];
-    const isWaiting = this.#isUnanswered && joining !== null && joining.requestedAt > 0;
-    if (!isWaiting || doorbell === null || (joining.hasRung ?? joining.isRefused) === true) return;
+    if (!this.#mayRing || doorbell === null || joining === null) return;
     await (this.#ringing ??= doorbells.ring(doorbell).then((hasRung) => {
       if (!hasRung || this.#abort.signal.aborted) return;
       joining.hasRung = true;
@@ -106,7 +122,7 @@ export class MailJoiner {
   resume(): void {
     if (!this.#hasFailed) return;
     this.#hasFailed = false;
-    void this.flush();
+    void (this.#deps.state.machine.pacing.isPageHidden ? this.flush() : this.postIfDue());
   }
 
   /** Returns false if the item is no notice of refusals. */
@@ -126,15 +142,14 @@ export class MailJoiner {
    * Call it when reading the relays has brought no welcome. The request is marked as refused only if `isComplete`: all relays were read.
    */
   noteUnanswered(isComplete: boolean): void {
-    const { onChange, state } = this.#deps;
+    const { state } = this.#deps;
     const { joining } = state.data;
     this.#isUnanswered = true;
-    this.#ringAlarm.within(DOORBELL_DELAY_MS);
     if (joining !== null && isComplete && (this.#hasNotice || this.#isTooLate)) {
       joining.isRefused = true;
       state.changed();
     }
-    onChange();
+    this.#noteChange();
   }
 
   /**
@@ -165,7 +180,7 @@ export class MailJoiner {
   }
 
   async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
-    const { greetings, invite, keys, network, onChange, state } = this.#deps;
+    const { greetings, invite, keys, network, state } = this.#deps;
     const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
     let records: readonly Message[] = [];
     const build = (): Promise<OutgoingItem> => {
@@ -193,12 +208,10 @@ export class MailJoiner {
     this.#hasFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
     this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
-    if (joining.requestedAt === 0) this.#ringAlarm.clear();
-    this.#ringAlarm.within(DOORBELL_DELAY_MS);
     joining.requestedAt = wallNow();
     state.changed();
     if (!this.#hasFailed) greetings.markPosted(records.length);
-    onChange();
+    this.#noteChange();
   }
 }
 

@@ -5,7 +5,6 @@
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
-import type { Teaser } from '../../../shared/mailbox/teaser.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -258,14 +257,9 @@ export class MailService {
     return this.#relaySubscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
-  /** See `MailboxStatus.isUnanswered`. */
-  get isUnanswered(): boolean {
-    return this.#joiner?.isUnanswered === true;
-  }
-
-  /** See `MailboxStatus.teaser`. */
-  get teaser(): Teaser | null {
-    return this.#joiner?.teasers.teaser ?? null;
+  /** Null unless this peer is joining. */
+  get joiner(): Pick<MailJoiner, 'flush' | 'isUnanswered' | 'postIfDue' | 'teasers'> | null {
+    return this.#joiner;
   }
 
   /** The group or the relays may have changed. */
@@ -289,18 +283,8 @@ export class MailService {
   renewSubscription(): void {
     const subscription = this.#owner.subscription();
     if (subscription === undefined || !this.#pushSubscriptions.setOwn(subscription)) return;
-    this.repostJoinRequest();
-    this.wake();
-  }
-
-  /** Does nothing unless this peer is joining. */
-  repostJoinRequest(): void {
     void this.#joiner?.post();
-  }
-
-  /** Posts a due join request and sends the inviter's push notification now, instead of a few seconds later. */
-  flushJoinRequest(): void {
-    void this.#joiner?.flush();
+    this.wake();
   }
 
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */

@@ -2,6 +2,7 @@
 import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
+import { isRelayOut } from '../../../shared/mailbox/status.ts';
 import { wallNow } from '../clock.ts';
 import { now } from './now.ts';
 import type { RelayItem, Relays, RelaySubscription } from '../network/nostr-relays.ts';
@@ -36,7 +37,7 @@ export class MailSubscription {
 
   viewOf(url: string): RelayView {
     const { machine, relays } = this.#deps;
-    const isOut = ['unreachable', 'forbidden'].includes(relays.statusOf(url).state);
+    const isOut = isRelayOut(relays.statusOf(url));
     const state = isOut ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';
     return { url, state, tokens: relays.tokensOf(url) };
   }

@@ -142,7 +142,7 @@ export class Mailbox {
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    if (this.#deps.greetings.isDue) this.#service?.repostJoinRequest();
+    void this.#service?.joiner?.postIfDue();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
@@ -175,7 +175,7 @@ export class Mailbox {
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
     if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
-    if (isHidden) this.#service?.flushJoinRequest();
+    if (isHidden) void this.#service?.joiner?.flush();
     this.#service?.wake();
   }
 
@@ -479,6 +479,7 @@ export class Mailbox {
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
+    const teaser = service?.joiner?.teasers.teaser;
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
@@ -490,8 +491,8 @@ export class Mailbox {
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
-      ...(service?.isUnanswered === true && { isUnanswered: true }),
-      ...(service?.teaser && { teaser: service.teaser }),
+      ...(service?.joiner?.isUnanswered === true && { isUnanswered: true }),
+      ...(teaser && { teaser }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };
   }

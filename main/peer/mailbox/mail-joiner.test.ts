@@ -1,0 +1,88 @@
+/** When a joining peer rings the inviter's phone. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { MailMachine } from '../../../shared/mailbox/machine.ts';
+import { freshState } from '../../../shared/mailbox/state.ts';
+import { createIdentity } from '../keys/identity.ts';
+import { createInvite, ticketOf } from '../keys/invite.ts';
+import { mailIdentityOf } from './mail-identity.ts';
+import { MailJoiner } from './mail-joiner.ts';
+import { sealTeaser } from './teaser/sealed-teaser.ts';
+
+const ada = createIdentity();
+const ticket = ticketOf(ada, createInvite(ada, { until: 0, uses: 0 }));
+const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
+const doorbell = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
+const dated = { teaser: { description: '', pins: [] }, doorbell, writtenAt: 1 };
+
+/** The relays store a request at once. `a` and `b` are read when the test says so, and `c` is down. */
+function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const relays = ['a', 'b', 'c'];
+  const data = { ...freshState(0), joining: { relays, requestedAt } };
+  const machine = new MailMachine(data);
+  machine.pacing.isPageHidden = isPageHidden;
+  const [ring, subscribe] = [vi.fn(async () => true), vi.fn(() => ({ close: vi.fn() }))];
+  const joiner = new MailJoiner({
+    doorbells: { ring },
+    greetings: { addQueued: vi.fn(), markPosted: vi.fn(), markUnposted: vi.fn() },
+    invite: { group: new Uint8Array(32), relays, ticket },
+    keys: mailIdentityOf(createIdentity()),
+    relays: {
+      subscribe,
+      post: async () => ({ storedAt: ['a', 'b'] }),
+      statusOf: (url) => ({ state: url === 'c' ? 'unreachable' : 'ok' }),
+    },
+    state: { data, machine, changed: vi.fn() },
+    onChange: vi.fn(),
+  });
+  onTestFinished(() => joiner.close());
+  const read = async (relay, teaser?) => {
+    const [[, listener]] = subscribe.mock.calls;
+    await vi.advanceTimersByTimeAsync(100);
+    if (teaser) listener.item(sealTeaser(teaser, ticket, ada));
+    listener.synced(relay);
+    await vi.advanceTimersByTimeAsync(0);
+  };
+  return { joiner, read, ring };
+}
+
+test('a flush waits for the teaser, and rings', async () => {
+  const { joiner, read, ring } = guest();
+  const ringsAtEnd = joiner.flush().then(() => ring.mock.calls.length);
+  await read('a');
+  await read('b', dated);
+  expect(await ringsAtEnd).toBe(1);
+});
+
+test('a flush ends if no relay has a teaser', async () => {
+  const { joiner, read, ring } = guest();
+  await Promise.all([joiner.flush(), read('a').then(() => read('b'))]);
+  expect(ring).not.toHaveBeenCalled();
+});
+
+test('a page that was hidden before its mailbox started rings at once', async () => {
+  const { read, ring } = guest({ isPageHidden: true });
+  await read('a', dated);
+  expect(ring).toHaveBeenCalledOnce();
+});
+
+test('an open page gives the members time to answer', async () => {
+  const { joiner, read, ring } = guest();
+  await read('a', dated);
+  joiner.noteUnanswered(true);
+  await vi.advanceTimersByTimeAsync(9_000);
+  expect(ring).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(ring).toHaveBeenCalledOnce();
+});
+
+test('a request of an earlier run rings only once the relays have shown no welcome', async () => {
+  const { joiner, read, ring } = guest({ requestedAt: Date.now() });
+  await read('a', dated);
+  await joiner.flush();
+  expect(ring).not.toHaveBeenCalled();
+  joiner.noteUnanswered(true);
+  await joiner.flush();
+  expect(ring).toHaveBeenCalledOnce();
+});
