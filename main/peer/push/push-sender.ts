@@ -73,13 +73,17 @@ export class PushSender implements Ringing {
   constructor(deps: PushSenderDeps, { roster, state: { data: mail }, wake }: RingingHost) {
     const { identity, lifecycle, log, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
-    this.doorbells = createDoorbells({ ...deps, mail });
     this.#deps = deps;
     this.#mail = mail;
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, log);
     this.#records = new RecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
+    this.doorbells = createDoorbells({
+      ...deps,
+      client: this.#client,
+      subscribers: this.#subscribers,
+    });
     const takesPart = (): boolean =>
       !mail.isOut && !lifecycle.isReadOnly && roster.relays.length > 0;
     this.#ringer = new Ringer(mail.ring, () =>

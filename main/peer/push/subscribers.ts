@@ -51,6 +51,11 @@ export class Subscribers {
     });
   }
 
+  /** A device's subscription as letters carry it. */
+  signedBy(key: PeerKey): Subscription | null {
+    return key in this.#deps.mail.subscriptions ? this.#subscriptionOf(key) : null;
+  }
+
   #subscriptionOf(key: PeerKey): Subscription | null {
     const { mail, members } = this.#deps;
     const source = mail.subscriptions[key] ?? members.push.all.get(key);

@@ -1,6 +1,7 @@
 /** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
 import { runtime } from '#platform/runtime';
 import { HOUR_MS } from '../../../shared/durations.ts';
+import { type Doorbell, doorbellPush } from '../../../shared/push/doorbell.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
@@ -32,6 +33,9 @@ export interface PushRequest {
  */
 export type PushOutcome = 'sent' | 'gone' | 'forbidden' | 'failed';
 
+/** Makes a push whose token is valid at the time `now`. Null if there is none. */
+type PushMaker = (now: number) => SealedPush | null;
+
 /** Sealing one push takes milliseconds, so a batch yields to the heartbeats this often. */
 const SLICE_MS = 25;
 /** Half of what push services allow, which leaves room for a wrong clock. */
@@ -53,7 +57,17 @@ export class WebPushClient {
   }
 
   /** One outcome for each request. Never rejects. */
-  async send(requests: readonly PushRequest[]): Promise<readonly PushOutcome[]> {
+  send(requests: readonly PushRequest[]): Promise<readonly PushOutcome[]> {
+    return this.#send(requests.map((request) => (now) => this.#seal(request, now)));
+  }
+
+  /** Resolves with whether the push service has accepted the doorbell's push. */
+  async ring(doorbell: Doorbell): Promise<boolean> {
+    const [outcome] = await this.#send([(now) => doorbellPush(doorbell, now)]);
+    return outcome === 'sent';
+  }
+
+  async #send(requests: readonly PushMaker[]): Promise<readonly PushOutcome[]> {
     const batches: Promise<readonly PushStatus[]>[] = [];
     for (let at = 0; at < requests.length; at += PUSHES_MAX)
       batches.push(this.#sendBatch(requests.slice(at, at + PUSHES_MAX)));
@@ -65,7 +79,7 @@ export class WebPushClient {
   }
 
   /** Tries refused pushes once more if this device's clock turns out to be wrong. */
-  async #sendBatch(requests: readonly PushRequest[]): Promise<readonly PushStatus[]> {
+  async #sendBatch(requests: readonly PushMaker[]): Promise<readonly PushStatus[]> {
     const usedOffsetMs = this.#clockOffsetMs;
     const { serverTime, statuses } = await this.#post(requests);
     const refused = requests.filter((_, at) => TOKEN_REFUSALS.has(statuses[at]));
@@ -78,7 +92,7 @@ export class WebPushClient {
     );
   }
 
-  async #post(requests: readonly PushRequest[]): Promise<PushReply> {
+  async #post(requests: readonly PushMaker[]): Promise<PushReply> {
     const sealed = await this.#sealAll(requests);
     const valid = sealed.filter((push) => push !== null);
     const reply = valid.length > 0 ? await this.#transport(valid).catch(() => null) : null;
@@ -91,26 +105,26 @@ export class WebPushClient {
     };
   }
 
-  async #sealAll(requests: readonly PushRequest[]): Promise<readonly (SealedPush | null)[]> {
+  async #sealAll(requests: readonly PushMaker[]): Promise<readonly (SealedPush | null)[]> {
     const sealed: (SealedPush | null)[] = [];
     let sliceEnd = monotonicNow() + SLICE_MS;
-    for (const request of requests) {
+    for (const make of requests) {
       if (monotonicNow() > sliceEnd) {
         await new Promise<void>((resolve) => runtime.setImmediate(resolve));
         sliceEnd = monotonicNow() + SLICE_MS;
       }
-      sealed.push(this.#seal(request));
+      sealed.push(make(wallNow() + this.#clockOffsetMs));
     }
     return sealed;
   }
 
   /** Null if an address or a key is invalid, or the payload too long. */
-  #seal({ page, payload, target, topic }: PushRequest): SealedPush | null {
+  #seal({ page, payload, target, topic }: PushRequest, now: number): SealedPush | null {
     const { endpoint, vapidKey } = target;
     const [audience, contact] = [originOf(endpoint), originOf(page)];
     if (audience === null || contact === null || payload.length > PAYLOAD_BYTES_MAX) return null;
     try {
-      const authorization = this.#tokenFor(vapidKey, audience, contact);
+      const authorization = this.#tokenFor(vapidKey, audience, contact, now);
       return { endpoint, authorization, topic, body: base64UrlOf(encryptPush(target, payload)) };
     } catch {
       return null;
@@ -118,8 +132,8 @@ export class WebPushClient {
   }
 
   /** Apple wants at most one new token an hour. With the expiry rounded, all senders of a subscription make the same one. */
-  #tokenFor(vapidKey: string, aud: string, sub: string): string {
-    const exp = (Math.floor((wallNow() + this.#clockOffsetMs) / HOUR_MS) + TOKEN_HOURS) * 3_600;
+  #tokenFor(vapidKey: string, aud: string, sub: string, now: number): string {
+    const exp = (Math.floor(now / HOUR_MS) + TOKEN_HOURS) * 3_600;
     if (exp !== this.#expiry) this.#tokens.clear();
     this.#expiry = exp;
     const key = `${vapidKey} ${aud} ${sub}`;
@@ -132,9 +146,5 @@ export class WebPushClient {
 function outcomeOf(status: PushStatus): PushOutcome {
   if (status === 'forbidden') return status;
   if (status === 404 || status === 410) return 'gone';
-  return isSent(status) ? 'sent' : 'failed';
-}
-
-export function isSent(status: PushStatus): boolean {
-  return typeof status === 'number' && status >= 200 && status < 300;
+  return typeof status === 'number' && status >= 200 && status < 300 ? 'sent' : 'failed';
 }
