@@ -1,6 +1,8 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { expect, test } from 'vitest';
-import { quit } from '../mailbox/scenarios/testing/world.ts';
+import { parseInvite } from '../keys/invite.ts';
+import { quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
+import { teaserTagOf } from '../mailbox/teaser/sealed-teaser.ts';
 import { linkOf, until, valueOf } from '../replica-host/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
@@ -82,4 +84,25 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
   expect(back.push.revokedInvites()).toEqual([]);
   valueOf(await back.membership.revokeInvite({ invite: key }));
   await until(() => expect(back.push.revokedInvites()).toEqual([key]));
+});
+
+test('a used-up invite rings nobody', async () => {
+  const { addPhone, asPhone, world } = await startClub();
+  const ben = await addPhone('Ben');
+  const inviter = await ben.open();
+  const { link: invite } = valueOf(await inviter.membership.makeInvite({ until: 0, uses: 1 }));
+  await quit(inviter);
+  const asGuest = { ...asPhone, invite };
+  await requestToJoin(world.person(8, 'Mia'), invite, { ...asGuest, pushTransport: null });
+  const tag = teaserTagOf(valueOf(parseInvite(invite)).ticket);
+  const teasers = () =>
+    world.relays.flatMap(({ events }) => events.filter(({ tags }) => tags.flat().includes(tag)));
+  const copies = teasers().length;
+  const admitter = await ben.open({}, 3);
+  await until(() => expect(teasers().length).toBeGreaterThanOrEqual(copies + 2));
+  await quit(admitter);
+  const late = await world.person(9, 'Zoe').startAndRead(asGuest);
+  await until(() => expect(late.status().mailbox?.isRequestPosted).toBe(true));
+  await late.leave();
+  expect(ben.rings()).toEqual([]);
 });

@@ -73,21 +73,40 @@ export class TeaserPoster {
     this.#abort.abort();
   }
 
-  get #invites(): readonly OwnInvite[] {
+  get #ownInvites(): readonly OwnInvite[] {
     const { roster, self } = this.#deps.group;
+    return [...(roster?.invites.values() ?? [])].filter(
+      (one): one is OwnInvite =>
+        one.maker === self && one.nonce !== null && one.device === undefined,
+    );
+  }
+
+  get #invites(): readonly OwnInvite[] {
     const wall = wallNow();
-    return [...(roster?.invites.values() ?? [])]
-      .filter((one): one is OwnInvite => one.maker === self && one.nonce !== null)
-      .filter((one) => one.device === undefined && isInviteUsable(one, wall))
-      .slice(-INVITES_MAX);
+    return this.#ownInvites.filter((one) => isInviteUsable(one, wall)).slice(-INVITES_MAX);
+  }
+
+  /** The used-up invites whose teaser may still have a doorbell. Their links don't show that they have ended. */
+  get #usedUp(): readonly OwnInvite[] {
+    const { doorbells, roster, state } = this.#deps;
+    if (roster.relays.length === 0 || doorbells.source() === null) return [];
+    return this.#ownInvites.filter(
+      ({ key, used, uses }) => key in state.data.teasers && uses !== 0 && used >= uses,
+    );
   }
 
   async #update(): Promise<void> {
+    const { teasers } = this.#deps.state.data;
+    const [invites, usedUp] = [this.#invites, this.#usedUp];
+    for (const key of Object.keys(teasers))
+      if (![...invites, ...usedUp].some((one) => one.key === key))
+        Reflect.deleteProperty(teasers, key);
+    await Promise.all([this.#renew(invites), ...usedUp.map((one) => this.#post(one, null))]);
+  }
+
+  async #renew(invites: readonly OwnInvite[]): Promise<void> {
     const { doorbells, identity, roster, state } = this.#deps;
     const { teasers } = state.data;
-    const invites = this.#invites;
-    for (const key of Object.keys(teasers))
-      if (!invites.some((one) => one.key === key)) Reflect.deleteProperty(teasers, key);
     const teaser =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (teaser === null) return;
@@ -99,7 +118,7 @@ export class TeaserPoster {
       if (posted === undefined) return !isEmptyTeaser(teaser) || doorbell !== null;
       return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
     };
-    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, teaser, digest)));
+    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, { teaser, digest })));
   }
 
   /** Null before the replica runs. */
@@ -112,11 +131,16 @@ export class TeaserPoster {
     return { description: status.current().description?.text ?? '', pins };
   }
 
-  async #post(invite: OwnInvite, teaser: Teaser, digest: string): Promise<void> {
+  /** Null withdraws the teaser: it posts an empty one without a doorbell. */
+  async #post(
+    invite: OwnInvite,
+    content: { teaser: Teaser; digest: string } | null,
+  ): Promise<void> {
     const { doorbells, identity, relays, roster, state } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
     const writtenAt = Math.max(wallNow(), (state.data.teasers[invite.key]?.writtenAt ?? 0) + 1);
-    const dated = { teaser, doorbell: doorbells.make(invite.until), writtenAt };
+    const teaser = content?.teaser ?? { description: '', pins: [] };
+    const dated = { teaser, doorbell: content && doorbells.make(invite.until), writtenAt };
     const result = await relays.post({
       relays: roster.relays,
       priority: () => 'receipt',
@@ -124,13 +148,14 @@ export class TeaserPoster {
       build: () =>
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
-          this.#invites.some(({ key }) => key === invite.key)
+          content === null || this.#invites.some(({ key }) => key === invite.key)
             ? sealTeaser(dated, ticketOf(identity, invite), identity)
             : null,
         ),
     });
     if (result === null || result.storedAt.length === 0) return;
-    state.data.teasers[invite.key] = { digest, writtenAt };
+    if (content === null) Reflect.deleteProperty(state.data.teasers, invite.key);
+    else state.data.teasers[invite.key] = { digest: content.digest, writtenAt };
     state.changed();
   }
 }
