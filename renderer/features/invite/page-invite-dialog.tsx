@@ -2,13 +2,15 @@
  * The invite dialog of the browser peer. A browser accepts no inbound connections, so it does not ask where the invitees are. It
  * shares the URL of the site's invitation page, or of this page, with the invite in the fragment.
  */
+import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isSiteLink, trustLineFor } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, isSiteLink, trustLineFor } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
+import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
@@ -44,10 +46,12 @@ function MailboxFirst() {
 function Invitations() {
   const invites = useInvites();
   const { keep, make, own } = invites;
+  const hint = use(HostInviteHint);
   return (
     <>
       {own !== null && (
         <div className="page-invite">
+          {isMailLink(own.link) && hint}
           <QrCode text={urlOf(own.link)} label={t.phones.code} />
           <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
           <TermsLine invite={own} onChange={make} />

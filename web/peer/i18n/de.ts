@@ -107,6 +107,10 @@ export const german: typeof english = {
       on: 'Du wirst benachrichtigt, sobald der Verlauf da ist.',
     },
     on: 'Benachrichtigungen sind an.',
+    guestsWait: {
+      forYou: 'Gäste warten, bis du Lockstep offen hast.',
+      forMember: 'Gäste warten, bis ein Mitglied Lockstep offen hat.',
+    },
     limits: {
       'while-computer-on': 'Geht nur, solange der Computer eines Mitglieds an ist.',
       never: 'Geht in dieser Gruppe nur, solange diese Seite offen ist.',

@@ -103,6 +103,10 @@ export const english = {
       on: 'You get a notification as soon as the conversation is here.',
     },
     on: 'Notifications are on.',
+    guestsWait: {
+      forYou: 'Guests wait until you have Lockstep open.',
+      forMember: 'Guests wait until a member has Lockstep open.',
+    },
     limits: {
       'while-computer-on': 'Works only while a member’s computer is on.',
       never: 'Works in this group only while this page is open.',

@@ -2,9 +2,11 @@
 import { Bell } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
+import { HostInviteHint } from '../../../renderer/features/invite/host-invite-hint.ts';
 import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
 import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
+import { recipientsOf } from '../../../renderer/store/conversation/holders.ts';
 import { ringReachOf } from '../../../shared/push/reach.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
@@ -15,7 +17,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Context provider that tells the menus and the settings when the browser lacks the notification permission. */
+/** Context provider that tells the menus, the settings and the invite dialog when the browser lacks the notification permission. */
 export function NotificationPermission({ children, onAccept }: Props) {
   const state = useNotificationState();
   const { chooseSettings } = useActions();
@@ -27,7 +29,11 @@ export function NotificationPermission({ children, onAccept }: Props) {
   };
   const unasked = state === 'unasked' ? { body: off, action: { label: turnOn, run } } : null;
   const missing = state === 'blocked' ? { body: blocked, action: null } : unasked;
-  return <MissingNotificationPermission value={missing}>{children}</MissingNotificationPermission>;
+  return (
+    <MissingNotificationPermission value={missing}>
+      <HostInviteHint value={<WaitingGuestsHint onAccept={onAccept} />}>{children}</HostInviteHint>
+    </MissingNotificationPermission>
+  );
 }
 
 export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
@@ -79,5 +85,47 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
         {isLimited && <small className="page-note-limit"> {texts.limits[reach]}</small>}
       </ComposerHint>
     </Banner>
+  );
+}
+
+/** In the invite dialog: says that guests have to wait, unless a waiting guest rings this browser. */
+function WaitingGuestsHint({ onAccept }: Pick<Props, 'onAccept'>) {
+  const state = useNotificationState();
+  const { chooseSettings, setNotificationLevel } = useActions();
+  const settings = useChat(({ app }) => app.settings);
+  const group = useChat(({ app }) => selectedGroup(app));
+  const isAlone = useChat(({ status }) => recipientsOf(status).length === 0);
+  // The guest's page sends the push itself, so a member's computer can't stand in for the forwarder.
+  const canRing = useChat(
+    ({ app }) => FORWARDER !== null && app.capabilities.retention === 'everything',
+  );
+  if (!group) return null;
+  const isOff = (group.notificationLevel ?? settings.notifications) === 'off';
+  const isMuted = group.mutedUntil !== undefined;
+  if (canRing && state === 'on' && !isOff && !isMuted) return null;
+  const accept = (): void => {
+    if (isOff && group.notificationLevel === null && !isMuted)
+      chooseSettings({ ...settings, notifications: 'all' });
+    else if (isOff || isMuted)
+      void setNotificationLevel({
+        group: group.ref,
+        notificationLevel: isOff ? 'all' : group.notificationLevel,
+      });
+    if (state === 'unasked') onAccept();
+  };
+  const texts = pageTexts().notifications;
+  return (
+    <div className="invite-hosts">
+      <p>{isAlone ? texts.guestsWait.forYou : texts.guestsWait.forMember}</p>
+      {canRing && state === 'needs-home-screen' && (
+        <p className="field-hint">{texts.needsHomeScreen}</p>
+      )}
+      {canRing && (state === 'unasked' || state === 'on') && (
+        <button type="button" className="button" onClick={accept}>
+          <Bell size={16} aria-hidden />
+          {texts.accept}
+        </button>
+      )}
+    </div>
   );
 }
