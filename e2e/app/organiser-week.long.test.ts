@@ -175,9 +175,7 @@ test.runIf(process.platform === 'linux')(
     await ada.reads('Hello from Dev');
     await ben.open();
     await ben.reads('Yes, tulips');
-    await expect
-      .poll(() => ben.textsOf('.row-delivery'))
-      .toEqual([expect.toBeOneOf([t.delivery.delivered, t.delivery.read])]);
+    await expect.poll(() => ben.textsOf('.row-delivery')).toBeOneOf([[], [t.delivery.read]]);
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();

@@ -8,7 +8,7 @@ import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { deliveryOf } from '../../store/conversation/delivery.ts';
+import { deliveryOf, isDeliveryStale } from '../../store/conversation/delivery.ts';
 import {
   continuesGroup,
   describePendingJoin,
@@ -125,7 +125,10 @@ function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
     state: stateIn(chat, row),
-    isNewestOwn: author === self && id === newestOwnMessage(chat.conversation, self),
+    isNewestOwn:
+      author === self &&
+      id === newestOwnMessage(chat.conversation, self) &&
+      !isDeliveryStale(chat, row),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
 }

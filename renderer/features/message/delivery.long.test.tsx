@@ -113,3 +113,32 @@ test('a greeting that is older than its author’s admission shows no arrival ti
   await screen.findByText('message 3');
   expect(document.body.textContent).not.toContain(t.delivery.arrived(formatTime(late.arrivedAt)));
 });
+
+const two = status({
+  members: status().members.filter(({ id }) => id !== 2),
+  peers: benIsAway.peers,
+});
+
+test.each([
+  ['an unanswered message', two, { authors: [3, 1], readTo: 0 }, t.delivery.delivered],
+  ['an answered message in a chat of two', two, { authors: [1, 3], readTo: 0 }, undefined],
+  ['an answered message with a read receipt', two, { authors: [1, 3], readTo: 2 }, t.delivery.read],
+  [
+    'an answered message in a larger group',
+    benIsAway,
+    { authors: [1, 3], readTo: 0 },
+    t.delivery.delivered,
+  ],
+])('the delivery line of %s', async (_, group, { authors, readTo }, words) => {
+  const rows = authors.map((id, at) => textRow(at + 1, { author: keyOf(id) }));
+  const presence = { ...snapshot().presence, readTo: { [keyOf(3)]: readTo } };
+  show(rows, whole, { status: group, presence });
+  await screen.findByText('message 2');
+  expect(document.querySelector('.row-delivery')?.textContent).toBe(words);
+});
+
+test('an answer does not hide that a file is still being sent', async () => {
+  const rows = [textRow(1, { author: keyOf(1), file }), textRow(2, { author: keyOf(3) })];
+  show(rows, { ...whole, isUndelivered: true }, { status: two });
+  await screen.findByText(t.delivery.sending);
+});

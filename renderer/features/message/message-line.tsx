@@ -52,7 +52,7 @@ type MessageLineProps = MessageRow &
     /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
     readonly delivery: Delivery | null;
-    /** The user's newest message, which shows its delivery in words. */
+    /** The user's newest message, which shows its delivery in words. False once an answer has made them stale. */
     readonly isNewestOwn: boolean;
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;

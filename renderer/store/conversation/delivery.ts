@@ -7,7 +7,7 @@ import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
-import type { MessageRow } from './rows.ts';
+import { type MessageRow, newestMessagePlace, rowAt } from './rows.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
@@ -109,6 +109,20 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   if (mail?.kind === 'refused') return { kind: 'refused' };
   // Without file servers, a reduced picture stands in for the file.
   return isReduced ? DELIVERED : SENDING;
+}
+
+/**
+ * Whether “Delivered” would stand above the other person's answer in a chat of two. Only a read receipt makes it “Read”: the two
+ * messages may have crossed, and either person may have switched receipts off.
+ */
+export function isDeliveryStale(
+  facts: Facts & Pick<ChatState, 'conversation'>,
+  row: MessageRow,
+): boolean {
+  const { conversation, status } = facts;
+  const newest = rowAt(conversation, newestMessagePlace(conversation));
+  if (newest.kind !== 'message' || newest.author === row.author) return false;
+  return recipientsOf(status).length === 1 && deliveryOf(facts, row)?.kind === 'delivered';
 }
 
 export function describeDelivery(delivery: Delivery): string {
