@@ -44,6 +44,15 @@ test('at 360 px in German, every target has 44 px, and axe finds nothing', async
   expect(found).toEqual([]);
 });
 
+test('the invite dialog shows its main button without scrolling on a short screen', async () => {
+  const { page } = phone;
+  onTestFinished(() => page.setViewportSize(SMALL_PHONE));
+  await page.setViewportSize({ width: 360, height: 500 });
+  await phone.show('dialog-invite-site', 'de');
+  const box = await page.locator('.page-invite .button-primary').boundingBox();
+  expect(box.y + box.height).toBeLessThanOrEqual(500);
+});
+
 test('the back gesture closes one layer at a time, and then leads to the groups', async () => {
   await phone.show('short');
   await tap(t.common.more);

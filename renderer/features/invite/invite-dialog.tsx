@@ -209,7 +209,7 @@ function CopyButton(props: {
   const { worksRemotely, link, onCopy } = props;
   const { copied, copy, done } = useInvitationCopy(link);
   return (
-    <div className="invite-link">
+    <div className="invite-link invite-action">
       <button
         type="button"
         className={worksRemotely ? 'button button-primary' : 'button'}

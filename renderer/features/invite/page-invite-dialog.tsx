@@ -53,8 +53,8 @@ function Invitations() {
         <div className="page-invite">
           {isMailLink(own.link) && hint}
           <QrCode text={urlOf(own.link)} label={t.phones.code} />
-          <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
           <TermsLine invite={own} onChange={make} />
+          <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
           <ShareButton key={own.link} link={own.link} onShare={keep} />
         </div>
       )}
@@ -79,7 +79,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
   }
 
   return (
-    <>
+    <div className="invite-link invite-action">
       <button type="button" className="button button-primary" onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
@@ -91,6 +91,6 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
             ? t.common.copied
             : t.browser.invite.notCopied}
       </p>
-    </>
+    </div>
   );
 }

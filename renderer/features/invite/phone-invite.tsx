@@ -74,8 +74,8 @@ function PhoneCode({ url, warning }: { readonly url: string; readonly warning?: 
         <button type="button" className="button" popoverTarget={large}>
           {t.phones.enlarge}
         </button>
+        {warning !== undefined && <p className="field-hint">{warning}</p>}
       </div>
-      {warning !== undefined && <p className="field-hint">{warning}</p>}
       <div id={large} className="phone-invite-large" popover="auto">
         <QrCode text={url} label={t.phones.largeCode} />
       </div>
