@@ -4,6 +4,8 @@
  * browser's capabilities. It is not part of the build.
  */
 // Imported first, so that the components' own styles come later and override these.
+import '../styles/tokens.css';
+import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
 import { type LanguageChoice, setAppLanguage, speakOfDevices } from '../../shared/i18n/texts.ts';
@@ -15,8 +17,6 @@ import { ChatProvider } from '../store/store-context.tsx';
 import { createFakeBridge, type FakeBridge } from './fake-bridge.ts';
 import { appView } from './samples.ts';
 import { type Clicks, SCENE_NAMES, sceneOf } from './scenes.ts';
-import '../styles/tokens.css';
-import '../styles/base.css';
 
 declare global {
   interface Window {
