@@ -6,7 +6,7 @@ import {
   type JoiningPhase,
   NOBODY_NEARBY,
 } from '../../shared/ipc/contract.ts';
-import type { JoinFailureCause, MessageId, PeerStatus } from '../../shared/model.ts';
+import type { FileState, JoinFailureCause, MessageId, PeerStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
@@ -295,6 +295,18 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   polls: () => showing(pollRows()),
   tasks: () => showing(taskRows()),
   files: () => showing(fileRows()),
+  'files-gone': () => {
+    const files = fileRows().flatMap((row) => {
+      if (row.kind !== 'text' || row.file === undefined) return [];
+      const { digest, size } = row.file;
+      const state: FileState = {
+        ...{ digest, size, here: 0, sources: 0, repairs: 0, holders: [], mail: { kind: 'gone' } },
+        ...{ isWanted: true, isHeldBack: false, isPlayedOrOwn: false, isUndelivered: false },
+      };
+      return [[row.id, state] as const];
+    });
+    return { ...showing(fileRows().slice(0, 3)), files: Object.fromEntries(files) };
+  },
   albums: () => showing(albumRows()),
   topics: () =>
     showing(
