@@ -170,9 +170,17 @@ export class OwnAdditions {
     const { author, body } = message;
     const { group } = this.#deps;
     if (!group.isSelf(author)) return;
-    const isOwnAddition = author === group.self && isAddition(body) && group.isSigned(message);
-    const target = isOwnAddition ? this.track(message) : deletionTargetOf(body);
+    const isOwnAddition = author === group.self && isAddition(body);
+    const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
     if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
+  }
+
+  /** Most additions are tracked since they were written, which spares the check of their signature. */
+  #trackIfSigned(addition: Message): MessageId | null {
+    const payload = payloadOf(addition.body);
+    if ('message' in payload && this.#additions.get(payload.message)?.has(addition.id) === true)
+      return payload.message;
+    return this.#deps.group.isSigned(addition) ? this.track(addition) : null;
   }
 
   /**
