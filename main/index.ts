@@ -271,6 +271,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   serveRequests({ groups: manager, user: services.user, windowSession, system }, log);
   leaveOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
+  if (hidden) windowSession.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
