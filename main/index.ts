@@ -263,7 +263,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.isSupported(),
     installUpdate: () =>
-      services.updates.take(() => void openExternalLink(releases ?? '', window.webContents, log)),
+      services.updates.accept(() => void openExternalLink(releases ?? '', window.webContents, log)),
   });
   // For `lockstep backup`.
   const controlSocket = serveControlSocket(root, null, log);

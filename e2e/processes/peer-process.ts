@@ -371,13 +371,13 @@ export class PeerProcess {
       parts.push(first);
       if (others.length === 0) return;
       const rest = others.pop() ?? '';
-      for (const line of [parts.join(''), ...others]) this.#take(line);
+      for (const line of [parts.join(''), ...others]) this.#handleLine(line);
       parts = [rest];
       this.#notify();
     });
   }
 
-  #take(line: string): void {
+  #handleLine(line: string): void {
     let event: JsonEvent;
     try {
       event = JSON.parse(line) as JsonEvent;

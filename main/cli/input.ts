@@ -30,7 +30,7 @@ export function pipeInput(): LineInput | null {
   return {
     start: (handlers) => {
       const splitter = new LineSplitter(handlers.line, handlers.unreadable);
-      stdin.on('data', (bytes: Buffer) => splitter.take(bytes));
+      stdin.on('data', (bytes: Buffer) => splitter.feed(bytes));
       stdin.on('end', () => {
         splitter.end();
         handlers.end();

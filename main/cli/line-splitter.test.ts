@@ -9,7 +9,7 @@ function cut(chunks: readonly Buffer[]): string[] {
     (line) => lines.push(line),
     (why) => lines.push(`!! ${why}`),
   );
-  for (const chunk of chunks) cutter.take(chunk);
+  for (const chunk of chunks) cutter.feed(chunk);
   cutter.end();
   return lines;
 }

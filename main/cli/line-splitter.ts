@@ -32,7 +32,7 @@ export class LineSplitter {
     this.#onUnreadable = onUnreadable;
   }
 
-  take(bytes: Buffer): void {
+  feed(bytes: Buffer): void {
     let from = 0;
     for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, from)) {
       this.#keep(bytes.subarray(from, at));

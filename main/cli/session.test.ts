@@ -89,7 +89,7 @@ const shows: HeadlessInterface = {
   show: ({ kind }) => shown.push(kind),
   showFinal: (entries) => shown.push(...entries.map(({ seq }) => `#${seq}`)),
   showError: ({ code }) => shown.push(code),
-  takeLine: (line) => shown.push(`> ${line}`),
+  handleLine: (line) => shown.push(`> ${line}`),
   settled: () => behind,
 };
 

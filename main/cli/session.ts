@@ -249,7 +249,7 @@ export class HeadlessSession {
   #readInput(input: LineInput): void {
     input.start({
       line: (line) => {
-        this.#interface?.takeLine(line);
+        this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const behind = this.#interface?.settled?.() ?? null;
         const isFree = !this.#output.overfull && this.#unaccepted < UNACCEPTED_MAX;

@@ -21,7 +21,7 @@ export interface HeadlessInterface {
   readonly showFacts?: (events: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */
   readonly flush?: () => void;
-  readonly takeLine: (line: string) => void;
+  readonly handleLine: (line: string) => void;
   /** Resolves once all lines received so far have been handled; null if they already have. */
   readonly settled?: () => Promise<unknown> | null;
 }

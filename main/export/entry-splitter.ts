@@ -31,7 +31,7 @@ export class ExportEntrySplitter {
     this.#onLine = onLine;
   }
 
-  take(text: string): void {
+  feed(text: string): void {
     let from = 0;
     const keep = (to: number): void => {
       this.#line += text.slice(from, to);

@@ -28,7 +28,7 @@ export async function* jsonExportOf(source: ExportSource): AsyncGenerator<Uint8A
   for await (const entries of readExportEntries(source)) {
     for (const entry of entries) {
       bytes.ascii(entry.seq === 1 ? '\n' : ',\n');
-      writeEntry(bytes, entry, authors.take(entry));
+      writeEntry(bytes, entry, authors.apply(entry));
     }
     yield bytes.take();
   }

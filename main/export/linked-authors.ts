@@ -21,7 +21,7 @@ export class LinkedAuthors {
    * Call for every entry in log order; the first entry's author is the founder. If the author is a linked device and still a member,
    * returns the person who owns it. Otherwise returns null, because the verifiers of released versions don't know the `person` field.
    */
-  take(entry: Entry): PersonKey | null {
+  apply(entry: Entry): PersonKey | null {
     const isSigned = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);
     this.#roster ??= new Roster(entry.author, { isSigned, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);

@@ -42,7 +42,7 @@ export class ExportVerifier {
   /** The first error; later lines are ignored. */
   #error: string | null = null;
 
-  take(line: string): void {
+  feed(line: string): void {
     if (this.#error === null && line !== '') this.#error = this.#read(line);
   }
 
@@ -95,7 +95,7 @@ export class ExportVerifier {
     }
     // Older versions left some control characters unescaped.
     const line = escapeJsonControls(text);
-    const person = this.#authors?.take(entry) ?? null;
+    const person = this.#authors?.apply(entry) ?? null;
     if (exportEntryLine(entry, person) !== line && undecodedEntryLine(entry, person) !== line)
       return `What can be read at #${seq} is not what was recorded.`;
     if (kind !== 'message') return null;

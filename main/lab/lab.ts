@@ -237,7 +237,7 @@ export class Lab {
       const splitter = new LineSplitter(
         (line) => {
           const words = JSON.parse(line) as LabOutputLine;
-          this.#take(id, words, output);
+          this.#handleLine(id, words, output);
           if (words.event === 'ready') resolve();
         },
         () => undefined,
@@ -250,7 +250,7 @@ export class Lab {
         this.#onExit(id);
         onEnded();
       };
-      const onOutput = (bytes: Buffer): void => splitter.take(bytes);
+      const onOutput = (bytes: Buffer): void => splitter.feed(bytes);
       void this.#start({ args, env: { LOCKSTEP_HOME: home }, onOutput, onExit }).then((process) => {
         this.#running.set(id, { process, ended, isPaused: false, isKilled: false });
         // The lab was closed meanwhile.
@@ -269,7 +269,7 @@ export class Lab {
   }
 
   /** Handles one line of a peer's output. */
-  #take(id: PeerId, line: LabOutputLine, output: LabProcessOutput): void {
+  #handleLine(id: PeerId, line: LabOutputLine, output: LabProcessOutput): void {
     if (line.event === 'accepted' || line.event === 'final' || line.event === 'result')
       this.#scenarios.onListLine(id, line);
     switch (line.event) {

@@ -42,12 +42,12 @@ class Pipe {
   constructor(ends: { readonly from: Socket; readonly to: Socket }, treatment: () => ProxyFaults) {
     this.#to = ends.to;
     this.#treatment = treatment;
-    ends.from.on('data', (chunk: Buffer) => this.#take(() => this.#to.write(chunk)));
-    ends.from.on('end', () => this.#take(() => this.#to.end()));
+    ends.from.on('data', (chunk: Buffer) => this.#forward(() => this.#to.write(chunk)));
+    ends.from.on('end', () => this.#forward(() => this.#to.end()));
   }
 
   /** Forwards a chunk or the end of stream, now or after a delay. */
-  #take(pass: () => void): void {
+  #forward(pass: () => void): void {
     const { delayMs, loss, swallow } = this.#treatment();
     if (swallow) this.broken = true;
     if (this.broken) return;

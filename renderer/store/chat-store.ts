@@ -359,7 +359,7 @@ function createFeed(
   let asked = 0;
   let closed = false;
 
-  function take(event: StateEvent): void {
+  function handleEvent(event: StateEvent): void {
     if (closed) return;
     if (buffered !== null) {
       buffered.push(event);
@@ -408,11 +408,11 @@ function createFeed(
   function release(): void {
     const events = buffered ?? [];
     buffered = null;
-    for (const event of events) take(event);
+    for (const event of events) handleEvent(event);
   }
 
   const unsubscribe = bridge.subscribe((event) => {
-    if (event.kind !== 'command-chosen') take(event);
+    if (event.kind !== 'command-chosen') handleEvent(event);
   });
   return {
     refresh,

@@ -42,7 +42,7 @@ export class JsonSplitter {
   }
 
   /** The wanted values that end in this chunk; null if the text is malformed or exceeds a limit. */
-  take(chunk: string): readonly JsonValue[] | null {
+  feed(chunk: string): readonly JsonValue[] | null {
     const values: JsonValue[] = [];
     const path = this.#path;
     let from = 0;

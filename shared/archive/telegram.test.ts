@@ -215,7 +215,7 @@ test('the splitter finds what JSON.parse finds, wherever the chunks end', () => 
         const splitter = new JsonSplitter((path) => path[0] === 'list' && path.length === 2);
         const found = [];
         for (let at = 0; at < text.length; at += step)
-          found.push(...splitter.take(text.slice(at, at + step)));
+          found.push(...splitter.feed(text.slice(at, at + step)));
         expect(found.map(({ json }) => json)).toEqual(list.map((one) => JSON.stringify(one)));
         expect(splitter.isComplete).toBe(true);
       },

@@ -47,7 +47,7 @@ export async function readTelegram(
   const partial: number[] = [];
   let length = 0;
   for await (const chunk of chunks) {
-    const values = splitter.take(chunk);
+    const values = splitter.feed(chunk);
     if (values === null) return err({ kind: 'damaged' });
     for (const { json, line, path } of values) {
       const id = chatIdOf(path) ?? '';

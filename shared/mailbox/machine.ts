@@ -155,7 +155,7 @@ export class MailMachine {
     const { receipt, sender, welcome } = letter;
     this.#advanceClock(letter, now);
     const isOwn = sender.key === this.group.self;
-    const isNewest = !isOwn && this.#takeReceipt(letter, now);
+    const isNewest = !isOwn && this.#applyReceipt(letter, now);
     const contents = this.#contentsOf(letter, final);
     if (welcome === null) {
       this.#noteStored(letter, events, contents);
@@ -172,7 +172,7 @@ export class MailMachine {
     this.#state.clock = Math.max(this.#state.clock, Math.min(sentAt, wall + CLOCK_ERROR_MS));
   }
 
-  #takeReceipt(letter: LetterFacts, now: Now): boolean {
+  #applyReceipt(letter: LetterFacts, now: Now): boolean {
     const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;

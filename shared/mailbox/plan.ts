@@ -49,34 +49,34 @@ export function selectMail(
   space: LetterBudget,
 ): Selection | null {
   let used = 0;
-  const take = ({ item }: Planned<Message>, limit: number): boolean => {
+  const tryReserve = ({ item }: Planned<Message>, limit: number): boolean => {
     if (used > 0 && used + sizeOf(item) > limit) return false;
     used += sizeOf(item);
     return true;
   };
   const chosen = new Set<Planned<Message>>();
-  const takeAll = (planned: readonly Planned<Message>[], limit: number): boolean =>
-    planned.every((one) => take(one, limit) && chosen.add(one));
+  const tryAddAll = (planned: readonly Planned<Message>[], limit: number): boolean =>
+    planned.every((one) => tryReserve(one, limit) && chosen.add(one));
   const isDue = ({ urgency }: Planned<Message>): boolean => urgency === 'due';
   const last = entries.findLastIndex((one) => isDue(one) && one.item.kind === 'message');
   let from = last < 0 ? 0 : entries.findIndex(isDue);
   let to = from;
-  while (to <= last && take(must(entries[to], 'up to the last one'), space.bytes)) to++;
-  const isFull = !takeAll(messages.filter(isDue), space.bytes) || to <= last;
+  while (to <= last && tryReserve(must(entries[to], 'up to the last one'), space.bytes)) to++;
+  const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
   const dueBytes = used;
   if (dueBytes === 0) return null;
   // A reduced picture never fits into the space for repeats, and would keep the messages before it from being repeated.
   const repeats = messages.filter(
     ({ item, urgency }) => urgency === 'repeat' && item.body[0] !== REDUCED_PICTURE,
   );
-  takeAll(repeats.reverse(), space.fillBytes);
+  tryAddAll(repeats.reverse(), space.fillBytes);
   if (from === to) from = to = entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;
   for (
     let before = entries[from - 1];
     before && before.urgency !== 'held';
     before = entries[from - 1]
   ) {
-    if (!take(before, space.fillBytes)) break;
+    if (!tryReserve(before, space.fillBytes)) break;
     from--;
   }
   return {

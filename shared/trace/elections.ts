@@ -42,7 +42,7 @@ export function electionsIn(
   let open = begin();
   for (const item of narrative) {
     if (item.at > until) break;
-    take(open, item);
+    addToElection(open, item);
     const last = elections.at(-1);
     const end = endOf(item, last?.winner ?? null);
     if (end === null) continue;
@@ -77,7 +77,7 @@ function begin(): OpenElection {
   return { causes: [], stoodAt: null, stood: new Set(), heldBack: new Set() };
 }
 
-function take(open: OpenElection, item: NarrativeItem): void {
+function addToElection(open: OpenElection, item: NarrativeItem): void {
   switch (item.kind) {
     case 'stood':
       open.stoodAt ??= item.at;

@@ -33,11 +33,11 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep
   if (list.isClosed || steps.length === 0) return list;
   // A set keeps insertion order and needs no copy per step: a thousand people may be on one list.
   const options = new Map(list.options.map((one) => [one.number, { ...one, by: new Set(one.by) }]));
-  const takeOff = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
+  const clearPicksOf = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
   let isClosed = false;
   for (const step of steps) {
     const { author } = step;
-    if (step.kind === 'gone') takeOff(author);
+    if (step.kind === 'gone') clearPicksOf(author);
     else if (step.kind === 'closing') isClosed = step.asAdmin || author === owner;
     else if (step.kind === 'option') {
       const { label, option: number, seats } = step;
@@ -47,7 +47,7 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep
       const by = options.get(step.option)?.by;
       if (!step.isOn) by?.delete(author);
       else if (by !== undefined && !by.has(author)) {
-        if (list.isSingle) takeOff(author);
+        if (list.isSingle) clearPicksOf(author);
         by.add(author);
       }
     }

@@ -60,8 +60,8 @@ async function checkLines(chunks: FuzzInput): Promise<void> {
   const peer = fakePeer(shown);
   const refuse = (message: string): void =>
     shown.showError({ code: 'BAD_COMMAND', message, fatal: false });
-  const cutter = new LineSplitter((line) => shown.takeLine(line), refuse);
-  for (const chunk of chunks) cutter.take(Buffer.from(chunk));
+  const cutter = new LineSplitter((line) => shown.handleLine(line), refuse);
+  for (const chunk of chunks) cutter.feed(Buffer.from(chunk));
   cutter.end();
   await shown.settled();
   await output.flushed(10_000);

@@ -46,11 +46,11 @@ function verify(input: FuzzInput): void {
   const cutter = new LineSplitter(
     (line) => {
       read.push(line.replace(/,$/, ''));
-      verifier.take(line);
+      verifier.feed(line);
     },
-    (why) => verifier.take(why),
+    (why) => verifier.feed(why),
   );
-  for (const piece of input) cutter.take(Buffer.from(piece));
+  for (const piece of input) cutter.feed(Buffer.from(piece));
   cutter.end();
   const verdict = verifier.end();
   if (!verdict.ok) {

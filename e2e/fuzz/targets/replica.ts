@@ -130,14 +130,14 @@ function playOut(original: Original, input: FuzzInput): void {
   const others = IDS.filter((id) => id !== Number(honest));
   for (const id of others) {
     const { self, promised } = original.host(id);
-    peer.take({ kind: 'link-up', peer: { ...self, promised, nonce: id } });
+    peer.step({ kind: 'link-up', peer: { ...self, promised, nonce: id } });
   }
-  peer.take({ kind: 'submit', id: idOf(0xffff), sentAt: 1, body: new Uint8Array([65]) });
+  peer.step({ kind: 'submit', id: idOf(0xffff), sentAt: 1, body: new Uint8Array([65]) });
   for (const [i, frame] of input.slice(1).entries()) {
     const decoded = decodeMessage(frame);
     if (!decoded.ok) continue;
     const from = others[i % others.length] as PeerId;
-    peer.take({ kind: 'message', from, message: peer.aimed(from, aim, decoded.value) });
+    peer.step({ kind: 'message', from, message: peer.aimed(from, aim, decoded.value) });
     peer.pass(Number(pause));
   }
   peer.pass(10_000);
@@ -161,10 +161,10 @@ class Victim {
     this.#tick();
   }
 
-  take(input: Happening): void {
+  step(input: Happening): void {
     this.#replica.step(this.#now, input);
     const { write } = this.#replica.takeReady();
-    if (write !== null) this.take({ kind: 'persisted', upTo: write.number });
+    if (write !== null) this.step({ kind: 'persisted', upTo: write.number });
   }
 
   /** Advances time and ticks the peer at its deadlines, with a bound on the number of ticks. */
@@ -177,7 +177,7 @@ class Victim {
   }
 
   #tick(): void {
-    this.take({ kind: 'tick', wall: 1_800_000_000_000 + this.#now });
+    this.step({ kind: 'tick', wall: 1_800_000_000_000 + this.#now });
   }
 
   /** Rewrites the message to this peer's current or next epoch, with valid hashes. */

@@ -33,22 +33,22 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
     ...{ quit: note('quit'), restart: note('restarted') },
     ...part,
   });
-  return { told, updater, updates: made, take: () => made.take(note('page opened')) };
+  return { told, updater, updates: made, accept: () => made.accept(note('page opened')) };
 }
 
 test('a downloaded update is installed only if the app quits for it', async () => {
-  const { take, told, updates: made } = updates({});
+  const { accept, told, updates: made } = updates({});
   await made.check();
   expect(made.found).toMatchObject({ version: '2.0.0', isReady: true });
   made.replace();
   expect(told).toEqual(['changed']);
-  take();
+  accept();
   expect(told).toEqual(['changed', 'quit']);
   // The user cancels the quit because a message is unsent.
   made.keep();
   made.replace();
   expect(told).toEqual(['changed', 'quit']);
-  take();
+  accept();
   made.replace();
   expect(told).toEqual(['changed', 'quit', 'quit', 'replaced']);
 });
@@ -57,18 +57,18 @@ test.each([
   ['the system lets no program replace itself', { canInstall: false }],
   ['it can’t be fetched', { comes: () => Promise.reject(new Error('404')) }],
 ])('a click opens the page where %s', async (_, part) => {
-  const { take, told, updates: made } = updates(part);
+  const { accept, told, updates: made } = updates(part);
   await made.check();
   expect(made.found?.isReady).toBe(false);
-  take();
+  accept();
   made.replace();
   expect(told).toEqual(['changed', 'page opened']);
 });
 
 test('the old version relaunches if the installation fails', async () => {
-  const { take, told, updater, updates: made } = updates({});
+  const { accept, told, updater, updates: made } = updates({});
   await made.check();
-  take();
+  accept();
   made.replace();
   const [event, listener] = updater.once.mock.calls[0] as unknown as [string, () => void];
   expect(event).toBe('error');

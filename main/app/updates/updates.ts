@@ -33,7 +33,7 @@ export interface UpdatesOptions {
 export class Updates {
   readonly #options: UpdatesOptions;
   #found: AvailableUpdate | null = null;
-  #isTaken = false;
+  #isAccepted = false;
   #updater: Updater | null = null;
 
   constructor(options: UpdatesOptions) {
@@ -84,26 +84,26 @@ export class Updates {
   }
 
   /** The user accepts the update: quits to install it, or calls `openPage` if it is not downloaded. */
-  take(openPage: () => void): void {
+  accept(openPage: () => void): void {
     if (this.#found === null) return;
-    this.#isTaken = this.#found.isReady;
-    if (this.#isTaken) this.#options.quit();
+    this.#isAccepted = this.#found.isReady;
+    if (this.#isAccepted) this.#options.quit();
     else openPage();
   }
 
   /** Whether the app is quitting only to restart into the new version. */
   get isTaken(): boolean {
-    return this.#isTaken;
+    return this.#isAccepted;
   }
 
   /** Cancels the installation because the quit was cancelled. */
   keep(): void {
-    this.#isTaken = false;
+    this.#isAccepted = false;
   }
 
   /** Call just before exit. Installs an accepted update, and relaunches the current version if that fails. */
   replace(): void {
-    if (!this.#isTaken) return;
+    if (!this.#isAccepted) return;
     this.#updater?.once('error', this.#options.restart);
     this.#updater?.quitAndInstall(true, true);
   }

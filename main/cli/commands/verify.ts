@@ -11,14 +11,14 @@ const NAMED_MAX = 10;
 export async function verifyFile(path: string | undefined): Promise<SubcommandResult> {
   if (path === undefined) return { code: 2, output: 'verify needs the FILE that was exported.' };
   const verifier = new ExportVerifier();
-  const splitter = new ExportEntrySplitter((line) => verifier.take(line));
+  const splitter = new ExportEntrySplitter((line) => verifier.feed(line));
   // TextDecoder strips a byte order mark.
   const decoder = new TextDecoder('utf-8', { fatal: true });
   try {
     for await (const bytes of createReadStream(path)) {
-      splitter.take(decoder.decode(bytes as Buffer, { stream: true }));
+      splitter.feed(decoder.decode(bytes as Buffer, { stream: true }));
     }
-    splitter.take(decoder.decode());
+    splitter.feed(decoder.decode());
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') {

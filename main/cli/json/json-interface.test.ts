@@ -101,8 +101,8 @@ test('a text is formatted only on request', async () => {
   const { machine, told } = driven();
   const [text, message] = ['||he||', idOf(1)];
   for (const format of [undefined, true, 'yes']) {
-    machine.takeLine(JSON.stringify({ cmd: 'send', text, format }));
-    machine.takeLine(JSON.stringify({ cmd: 'edit', message, text, format }));
+    machine.handleLine(JSON.stringify({ cmd: 'send', text, format }));
+    machine.handleLine(JSON.stringify({ cmd: 'edit', message, text, format }));
   }
   await machine.settled();
   const refused = { event: 'error', code: 'BAD_COMMAND', message: '"format" is true or false' };
@@ -129,7 +129,7 @@ test("rejects commands about unknown messages, and changes to other members' mes
     { cmd: 'send', text: 'and then', ref: 8 },
     { cmd: 'quit' },
   ];
-  for (const command of commands) machine.takeLine(JSON.stringify(command));
+  for (const command of commands) machine.handleLine(JSON.stringify(command));
   await machine.settled();
   const refused = (ref: number, message: string): object => {
     return { event: 'error', code: 'BAD_COMMAND', message, ref };

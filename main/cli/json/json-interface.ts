@@ -52,7 +52,7 @@ export class JsonInterface implements HeadlessInterface {
     this.#events.trace(facts);
   }
 
-  takeLine(line: string): void {
+  handleLine(line: string): void {
     this.#queue.enqueue(() => this.#dispatch(line));
   }
 

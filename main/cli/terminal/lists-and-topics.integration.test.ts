@@ -41,7 +41,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
   /** Types a line and returns the line printed in response. */
   const type = (line: string, answer: RegExp): Promise<string> => {
     printed.length = 0;
-    terminal.takeLine(line);
+    terminal.handleLine(line);
     return vi.waitUntil(() => printed.find((one) => answer.test(one)) ?? '', {
       timeout: 20_000,
       interval: 5,

@@ -275,7 +275,7 @@ test('names and error messages are sanitised too', () => {
   show({ members });
   terminal.showFinal(final(1));
   terminal.showError({ code: 'UNREACHABLE', message: 'no \u001banswer', fatal: false });
-  terminal.takeLine('/\u001bx');
+  terminal.handleLine('/\u001bx');
   expect(printed).toEqual([
     '-- \ufffdBen leads',
     '#1 \ufffdBen: text 1',
@@ -304,14 +304,14 @@ describe('a line', () => {
   ])('of %j sends %j and prints %j', (line, sends, prints) => {
     show();
     printed.length = 0;
-    terminal.takeLine(line);
+    terminal.handleLine(line);
     expect([sent, printed, quits]).toEqual([sends, prints, 0]);
   });
 
   test('of /status prints the leader, the quorum and the voters', () => {
     show();
     printed.length = 0;
-    terminal.takeLine('/status');
+    terminal.handleLine('/status');
     expect(printed).toEqual([
       '-- peer 1, follower; peer 2 (Ben) leads; epoch 4; a quorum is up',
       '-- final up to 20, 0 waiting; voters: 1 (Ann), 2 (Ben)',
@@ -327,17 +327,17 @@ describe('a line', () => {
   });
 
   test('of /go-on needs confirmation while there is a quorum', () => {
-    terminal.takeLine('/go-on');
+    terminal.handleLine('/go-on');
     expect([goneOn, printed.join()]).toEqual([0, expect.stringContaining('/go-on anyway')]);
-    terminal.takeLine('/go-on anyway');
+    terminal.handleLine('/go-on anyway');
     expect(goneOn).toBe(1);
   });
 
   test('of /help names every command, and /quit ends', () => {
-    terminal.takeLine('/help');
+    terminal.handleLine('/help');
     for (const name of ['status', 'peers', 'history', 'invite', 'help', 'quit'])
       expect(printed.join()).toContain(`/${name}`);
-    terminal.takeLine('/quit');
+    terminal.handleLine('/quit');
     expect(quits).toBe(1);
   });
 
@@ -347,7 +347,7 @@ describe('a line', () => {
     ['/history 400', [1, 400]],
     ['/history 99999', [1, 10_000]],
   ])('of %j asks for the last entries', async (line, range) => {
-    terminal.takeLine(line);
+    terminal.handleLine(line);
     const count = Math.min(20, range[1] ?? 0);
     await vi.waitFor(() => expect(printed).toHaveLength(count));
     expect([asked, printed.at(-1)]).toEqual([[range], '#20 Ben: text 20']);
@@ -361,7 +361,7 @@ describe('a line', () => {
     ['/unhide #2', `hide ${idOf(2)} false`],
   ])('of %j calls the peer', async (line, done) => {
     log = own;
-    terminal.takeLine(line);
+    terminal.handleLine(line);
     await vi.waitFor(() => expect(acts).toEqual([done]));
   });
 
@@ -369,7 +369,7 @@ describe('a line', () => {
     'of %j deletes no message of another member',
     async (line) => {
       log = own;
-      terminal.takeLine(line);
+      terminal.handleLine(line);
       await vi.waitFor(() => expect(printed).toHaveLength(1));
       expect([acts, printed]).toEqual([
         [],
@@ -380,8 +380,8 @@ describe('a line', () => {
 
   test('is ignored before the peer is open', () => {
     isOpen = false;
-    terminal.takeLine('hello');
-    terminal.takeLine('/quit');
+    terminal.handleLine('hello');
+    terminal.handleLine('/quit');
     expect([sent, printed, quits]).toEqual([[], [], 0]);
   });
 });

@@ -79,7 +79,7 @@ export class TerminalInterface implements HeadlessInterface {
     this.#print(errorLine(error));
   }
 
-  takeLine(line: string): void {
+  handleLine(line: string): void {
     this.#commands.run(line);
   }
 

@@ -31,7 +31,7 @@ export interface IncomingDeps {
   readonly clocks: ClockMonitor;
   readonly core: CoreRunner;
   readonly diagnostics: Diagnostics;
-  readonly files: Pick<FileSharing, 'onDisconnected' | 'onConnected' | 'takeFrame'>;
+  readonly files: Pick<FileSharing, 'onDisconnected' | 'onConnected' | 'handleFrame'>;
   readonly forkOffers: ForkOffers;
   readonly group: GroupState;
   readonly members: Members;
@@ -75,8 +75,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     presence: (from, presence) => onPresence(deps, from, presence),
     refused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
-      [FEATURE.files, files.takeFrame],
-      [FEATURE.recent, recent.takeFrame],
+      [FEATURE.files, files.handleFrame],
+      [FEATURE.recent, recent.handleFrame],
       [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
     ]),
     changed: () => status.invalidate(),
@@ -135,7 +135,7 @@ function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMes
 function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
   if (presence.kind === 'has-read') deps.push.onReceipt(from, presence.seq);
   if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
-  else if (!deps.diagnostics.take(from, presence)) deps.presence?.seen(from, presence);
+  else if (!deps.diagnostics.handlePresence(from, presence)) deps.presence?.seen(from, presence);
 }
 
 function onRefused(
@@ -145,6 +145,6 @@ function onRefused(
   const { code, evidence } = refused;
   if (evidence !== undefined && code === 'GONE_ON') forkOffers.receive(evidence);
   else if (evidence === undefined || code !== 'REMOVED' || !access.acceptRemoval(evidence)) {
-    refusals.take(refused);
+    refusals.handle(refused);
   }
 }

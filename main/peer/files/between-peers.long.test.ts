@@ -46,7 +46,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileS
     const copy = Uint8Array.from(content);
     const frame = decodeFileFrame(copy) as FileFrame;
     frames.push({ from: id, frame });
-    if (!isLost(id, frame)) setImmediate(() => online.get(to)?.takeFrame(id, copy));
+    if (!isLost(id, frame)) setImmediate(() => online.get(to)?.handleFrame(id, copy));
   };
   const links = {
     sendFrame,

@@ -206,7 +206,7 @@ export class FileExchange {
       case 'want':
         if (this.#options.known(frame.digest) === undefined) return true;
         this.#options.served(frame.digest);
-        return this.#uploader.take(from, frame);
+        return this.#uploader.enqueue(from, frame);
       case 'part':
         void this.#store(from, frame);
         return true;

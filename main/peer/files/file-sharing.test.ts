@@ -68,7 +68,7 @@ function filesIn({
       if (frame?.kind !== 'find') return;
       found.push(frame.digest);
       const have = { kind: 'have', digest: frame.digest, pieces: new Uint8Array(8).fill(255) };
-      setImmediate(() => files.takeFrame(to, encodeFileFrame(have as never).slice()));
+      setImmediate(() => files.handleFrame(to, encodeFileFrame(have as never).slice()));
     },
     ping: () => Promise.resolve(null),
   };

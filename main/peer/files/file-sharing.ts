@@ -553,7 +553,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Handles a frame of the file protocol. False if it is malformed, or the peer floods. */
-  readonly takeFrame = (from: PeerId, content: Uint8Array): boolean => {
+  readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
     if (this.#components !== null) return this.#components.exchange.onFrame(from, content);
     if (content.length <= FIND_BYTES && (this.#backlog?.length ?? 0) < BACKLOG_MAX) {
       const kept = Uint8Array.from(content);

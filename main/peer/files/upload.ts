@@ -39,7 +39,7 @@ export class Uploader {
   }
 
   /** Queues a request. False if the peer exceeds the limits. */
-  take(from: PeerId, want: Want): boolean {
+  enqueue(from: PeerId, want: Want): boolean {
     const queue = this.#wanted.get(from) ?? { wants: [], bytes: 0 };
     queue.wants.push(want);
     queue.bytes += want.length;

@@ -163,7 +163,7 @@ export class MailAdmitter {
       if (verdict === 'refused') {
         // An earlier request of this peer may have admitted it.
         if (group.roster?.admittedDevices.has(admission.who) === true) {
-          this.#takeGreetings(keys.member, greetings);
+          this.#deliverGreetings(keys.member, greetings);
           onAdmitted(request, false);
         } else {
           onRefused(request);
@@ -182,14 +182,14 @@ export class MailAdmitter {
         void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
       const isStored = await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
       if (!isStored) continue;
-      this.#takeGreetings(keys.member, greetings);
+      this.#deliverGreetings(keys.member, greetings);
     }
     this.#isAdmitting = false;
     return nextTurnAt;
   }
 
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
-  #takeGreetings(author: Member, messages: readonly Message[]): void {
+  #deliverGreetings(author: Member, messages: readonly Message[]): void {
     const { core, group, roster } = this.#deps;
     const isGenuine = (one: Message): boolean =>
       group.signatures?.isIntact(one) === true && group.isSigned(one);

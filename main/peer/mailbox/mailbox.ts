@@ -276,16 +276,22 @@ export class Mailbox {
     const { group, options, outbox } = this.#deps;
     const state = this.#state;
     if (state === null || !group.isAdmin) return;
-    const take = (field: 'chosen' | 'chosenServers', urls: readonly string[]): boolean => {
+    const storeIfChanged = (
+      field: 'chosen' | 'chosenServers',
+      urls: readonly string[],
+    ): boolean => {
       if (urls.length === 0 || state.data[field].join() === urls.join()) return false;
       state.data[field] = [...urls];
       state.changed();
       return true;
     };
     const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
-    if (take('chosen', relays) && this.#roster.relays.join() !== relays.join())
+    if (storeIfChanged('chosen', relays) && this.#roster.relays.join() !== relays.join())
       void outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays }));
-    if (take('chosenServers', servers) && this.#roster.fileServers.join() !== servers.join())
+    if (
+      storeIfChanged('chosenServers', servers) &&
+      this.#roster.fileServers.join() !== servers.join()
+    )
       void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }
 

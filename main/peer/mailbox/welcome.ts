@@ -137,14 +137,14 @@ async function membershipRecords(
   const roster = must(group.roster, 'a member has a roster');
   const choices = new Set(members.mail.choices(roster).map(({ id }) => id));
   const latest = new Map<string, Message>();
-  const take = (record: Message): void => {
+  const keepLatest = (record: Message): void => {
     const slot = contextSlotOf(record, 'welcome');
     if (slot === null || (record.body[0] === MAILBOX && !choices.has(record.id))) return;
     latest.delete(slot);
     latest.set(slot, record);
   };
-  for await (const entries of history.all('control-records', commit)) entries.forEach(take);
-  pending.forEach(take);
+  for await (const entries of history.all('control-records', commit)) entries.forEach(keepLatest);
+  pending.forEach(keepLatest);
   const chains = [who, group.self].flatMap((key) => roster.admissionChainOf(key) ?? []);
   const needed = new Set([
     who,

@@ -143,8 +143,8 @@ class ConnectionManager implements Connections {
       },
       pass: ({ hello }, payload) => hello !== null && this.#relay.receive(hello.id, payload),
       feature: ({ hello }, feature, content) => {
-        const take = options.frames.get(feature);
-        return hello === null || take === undefined || take(hello.id, content, hello.key);
+        const handler = options.frames.get(feature);
+        return hello === null || handler === undefined || handler(hello.id, content, hello.key);
       },
       read: (connection, traffic) => this.#throttle(connection, traffic),
       ended: (connection, ending) => this.#ended(connection, ending),

@@ -326,15 +326,15 @@ export function connectionsAcceptance(
 
     test('hands the frames of a feature to its handler, and sends none to a peer without it', async () => {
       const taken: unknown[] = [];
-      const take = (from: PeerId, content: Uint8Array): boolean => {
+      const handler = (from: PeerId, content: Uint8Array): boolean => {
         taken.push([from, Buffer.from(content).toString()]);
         return content.length > 0;
       };
       // The second peer announces feature 27 but has no handler for it, so it ignores those frames.
       const features = (1 << 27) | (1 << 28);
       const a = await listening({ id: 1, features });
-      const b = await listening({ id: 2, features, frames: new Map([[28, take]]) });
-      const older = await listening({ id: 3, frames: new Map([[28, take]]) });
+      const b = await listening({ id: 2, features, frames: new Map([[28, handler]]) });
+      const older = await listening({ id: 3, frames: new Map([[28, handler]]) });
       a.links.setAddresses([b.member, older.member]);
       await Promise.all([a.untilUp(b, older), b.untilUp(a), older.untilUp(a)]);
       const sends = (to: PeerId, feature: number, text: string): Promise<boolean> =>

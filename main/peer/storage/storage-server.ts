@@ -56,16 +56,16 @@ export function serveStorage(
   const server = new StorageServer(opened.value, folder, reply);
   const queue: StorageRequest[] = [];
   let isClosed = false;
-  const takeTurn = (): void => {
+  const runTurn = (): void => {
     isClosed = server.run(takeBatch(queue)) === 'closed';
     if (isClosed) port.close();
-    else if (queue.length > 0) runtime.setImmediate(takeTurn);
+    else if (queue.length > 0) runtime.setImmediate(runTurn);
   };
   // The listener only queues: Node drains one port for as long as it has messages, which would starve the other
   // folders.
   port.listen((request) => {
     if (isClosed) return;
-    if (queue.length === 0) runtime.setImmediate(takeTurn);
+    if (queue.length === 0) runtime.setImmediate(runTurn);
     queue.push(request);
   });
   reply({ kind: 'opened', stored: stored.value });

@@ -79,7 +79,7 @@ export class ChangesTable {
       this.#run.rewrite.run(...record, type, bodyOf(body));
       this.#run.forget.run(message, author, type, message, author, type, kept);
     } else if (change.isOn) this.#run.react.run(...record, change.emoji, message, author, message);
-    else this.#run.takeBack.run(message, author, change.emoji);
+    else this.#run.deleteReaction.run(message, author, change.emoji);
   }
 
   /** The effective changes of a message: its reactions, and its author's last edit, link preview and reduced picture. */
@@ -148,7 +148,9 @@ function prepare(db: SqlDatabase) {
        AND ${CHANGES_MAX} > (
          SELECT count(*) FROM (SELECT 1 FROM changes WHERE message = ? LIMIT ${CHANGES_MAX}))`,
     ),
-    takeBack: db.prepare('DELETE FROM changes WHERE message = ? AND author = ? AND emoji = ?'),
+    deleteReaction: db.prepare(
+      'DELETE FROM changes WHERE message = ? AND author = ? AND emoji = ?',
+    ),
     of: db
       .prepare(
         `SELECT author, emoji, body, seq FROM changes WHERE message = ? AND (type = ${REACTION}

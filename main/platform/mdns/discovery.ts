@@ -179,7 +179,7 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   #onQuery(number: Uint8Array | null, from: string): void {
     const isOwn = number !== null && this.#members.hasAsked(number);
-    if (isOwn || !this.#questions.take(from)) return;
+    if (isOwn || !this.#questions.tryTake(from)) return;
     for (const group of this.#shown.values())
       this.#socket.send(() => encodeDiscoveryMessage(group), from);
     if (number !== null) this.#answer(number, from);

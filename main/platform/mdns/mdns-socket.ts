@@ -147,7 +147,8 @@ export class MdnsSocket implements MulticastSocket {
 
   #hear(datagram: Buffer, from: string): void {
     if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(FOR_LOCKSTEP)) return;
-    if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.take(from)) return;
+    if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.tryTake(from))
+      return;
     this.#listener.received(datagram, from);
   }
 }

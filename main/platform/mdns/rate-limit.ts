@@ -14,7 +14,7 @@ export class SourceRateLimiter {
   }
 
   /** Whether `source` may send one more. A refusal costs no tokens. */
-  take(source: string): boolean {
+  tryTake(source: string): boolean {
     const now = performance.now();
     const bucket = this.#sources.get(source) ?? TokenBucket.perSecond(this.#fromOne, now);
     if (bucket.left(now) < 1 || !this.#all.tryTake(1, now)) return false;

@@ -30,7 +30,7 @@ import { insertAtCursor } from '../../ui/insert-text.ts';
 import { Keys } from '../../ui/keys.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { EmojiButton } from '../emoji/emoji-button.tsx';
-import { FormatBar, takeFormatKey } from '../formatting/format-bar.tsx';
+import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
 import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OfferedLinkPreview } from '../message/link-preview.tsx';
@@ -160,7 +160,7 @@ function Field(props: {
   const group = useChat(
     (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
   );
-  const onKeyDown = useKeys(compose, completion.takeKey);
+  const onKeyDown = useKeys(compose, completion.handleKey);
   const onPaste = usePaste();
   useContentHeight(field, compose.text);
   const isTouch = useIsTouch();
@@ -239,13 +239,13 @@ export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
 /** Key handler of the input. The suggestion list gets each key first. */
 function useKeys(
   { draftTarget, send, text }: ReturnType<typeof useCompose>,
-  takeKey: (event: KeyboardEvent) => boolean,
+  handleKey: (event: KeyboardEvent) => boolean,
 ): (event: KeyboardEvent<HTMLTextAreaElement>) => void {
   const { setDraftTarget, editLast } = useActions();
   const isTouch = useIsTouch();
   return (event) => {
-    if (takeKey(event)) return;
-    if (takeFormatKey(event.nativeEvent, event.currentTarget)) return;
+    if (handleKey(event)) return;
+    if (handleFormatKey(event.nativeEvent, event.currentTarget)) return;
     if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(null);
     else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
     else if (isSendKey(event, isTouch)) send();

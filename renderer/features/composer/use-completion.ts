@@ -52,7 +52,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   }
 
   /** Returns true if the suggestion list consumed the key. */
-  function takeKey(event: KeyboardEvent): boolean {
+  function handleKey(event: KeyboardEvent): boolean {
     const option = offered[Math.max(chosen, 0)];
     if (option === undefined) return false;
     // As in other chat apps, a closing colon completes an emoji shortcode.
@@ -72,7 +72,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     offered,
     chosen,
     choose,
-    takeKey,
+    handleKey,
     /** Call when the cursor or the text changes. */
     onCursorChange: (now: number): void => {
       setCursor(now);

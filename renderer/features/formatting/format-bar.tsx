@@ -18,7 +18,7 @@ export const STYLES = [
 ] as const;
 
 /** Applies the style for a formatting shortcut to the input. False if the key press is not such a shortcut. */
-export function takeFormatKey(event: KeyboardEvent, field: HTMLTextAreaElement): boolean {
+export function handleFormatKey(event: KeyboardEvent, field: HTMLTextAreaElement): boolean {
   const pressed = platformChordOf(event);
   const found = STYLES.find(({ chord }) => chord === pressed);
   if (found === undefined) return false;

@@ -44,7 +44,7 @@ function FileChoice(props: {
   const input = useRef<HTMLInputElement>(null);
   const [problem, setProblem] = useState<string | null>(null);
 
-  async function take(picked: File): Promise<void> {
+  async function readPicked(picked: File): Promise<void> {
     const start = picked.slice(0, RECOVERY_FILE_BYTES_MAX);
     const bytes = new Uint8Array(await start.arrayBuffer().catch(() => new ArrayBuffer(0)));
     const read = await readRecoveryFile({ file: bytes, words: null });
@@ -64,7 +64,7 @@ function FileChoice(props: {
         </button>
         <bdi role="status">{chosen?.name}</bdi>
       </div>
-      <FileInput ref={input} onFiles={([picked]) => picked && void take(picked)} />
+      <FileInput ref={input} onFiles={([picked]) => picked && void readPicked(picked)} />
       <FieldError message={problem} />
     </>
   );

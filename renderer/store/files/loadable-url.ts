@@ -19,13 +19,13 @@ export function withLoadableUrl(address: string, load: (url: string) => void): (
   }
   let url: string | null = null;
   let isFreed = false;
-  const take = (blob: unknown): void => {
+  const onRead = (blob: unknown): void => {
     if (isFreed) return;
     // An empty blob makes the element report an error, as a missing file does in the app.
     url = URL.createObjectURL(blob instanceof Blob ? blob : new Blob());
     load(url);
   };
-  read(address).then(take, take);
+  read(address).then(onRead, onRead);
   return () => {
     isFreed = true;
     if (url !== null) URL.revokeObjectURL(url);

@@ -379,7 +379,7 @@ export function orderSubmissions(s: ReplicaState, submissions: readonly Submissi
       case 'ordered':
         break;
       case 'fits':
-        take(s, sub);
+        orderByRole(s, sub);
         work.push(...release(s, sub.message.id));
         break;
       case 'gap':
@@ -423,7 +423,7 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
     if (inLog.has(id) || s.log.has(id)) continue;
     const verdict = orderabilityOf(s, sub.message);
     if (verdict === 'fits' || after === null || inLog.has(after)) {
-      take(s, sub);
+      orderByRole(s, sub);
       orderSubmissions(s, release(s, id));
     } else {
       waitForPredecessor(s, sub);
@@ -463,7 +463,7 @@ function attachMailed(
   for (let message = work.pop(); message !== undefined; message = work.pop()) {
     if (isHeld(message.id)) continue;
     if (isAttached(message)) {
-      takeMailed(s, message);
+      receiveMailed(s, message);
       work.push(...(successors.get(message.id) ?? []));
     } else {
       successors.set(message.after, [...(successors.get(message.after) ?? []), message]);
@@ -473,7 +473,7 @@ function attachMailed(
   return [...new Map(rest.map((message) => [message.id, message])).values()];
 }
 
-function takeMailed(s: ReplicaState, message: Message): void {
+function receiveMailed(s: ReplicaState, message: Message): void {
   const { id } = message;
   noteGroupActivity(s);
   const leads = s.role.kind === 'leading' || s.role.kind === 'leading-provisionally';
@@ -494,7 +494,7 @@ function orderAttached(s: ReplicaState, message: Message): void {
     hold(s, sub, after);
     return;
   }
-  take(s, sub);
+  orderByRole(s, sub);
   orderSubmissions(s, release(s, id));
 }
 
@@ -518,7 +518,7 @@ export function orderHeldFor(s: ReplicaState, entries: readonly Entry[]): void {
 }
 
 /** Orders a message according to the current role. */
-function take(s: ReplicaState, sub: Submission): void {
+function orderByRole(s: ReplicaState, sub: Submission): void {
   const { role } = s;
   const { message } = sub;
   if (role.kind === 'leading') sequence(s, role, message);

@@ -201,7 +201,7 @@ export class Visit {
     for (const { id, letter } of letters) this.machine.read(letter, [id], Infinity, this.now);
     const hasGap = replica.detached.length > 0 || this.#numbered.size > 0;
     if (fresh.length > 0) this.machine.requireReceipt(hasGap ? 'refill' : 'due');
-    for (const event of inbox) if (event.tag !== null && this.isMember) this.#takeTagged(event);
+    for (const event of inbox) if (event.tag !== null && this.isMember) this.#handleTagged(event);
     return inbox.length > 0;
   }
 
@@ -224,7 +224,7 @@ export class Visit {
     }
   }
 
-  #takeTagged(event: SimEvent): void {
+  #handleTagged(event: SimEvent): void {
     const { member, replica } = this.device;
     const isAbout = ({ key }: Member): boolean =>
       event.letter === null ? key === event.author : welcomeTagOf(key) === event.tag;

@@ -62,7 +62,7 @@ export function openChat(
   const installUpdate = async (): Promise<void> => {
     await saveDrafts();
     await port.ask({ kind: 'close' });
-    updates.take();
+    updates.accept();
   };
   const bridge = createBridge(port, onJoined);
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.

@@ -56,7 +56,7 @@ function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat
       if (arrival.parcel !== null) forgetInvitation();
       forgetLinkOfDevice();
       if (wasWaiting) root.render(openChat(worker, notifications, null));
-    } else notifications.take(news);
+    } else notifications.handle(news);
   });
 }
 

@@ -103,7 +103,7 @@ export class PageNotifications {
     this.#refreshState();
   }
 
-  take(news: NotificationNews): void {
+  handle(news: NotificationNews): void {
     if (!CAN_NOTIFY) return;
     if (news.kind === 'removals') {
       for (const one of news.removals) this.#removals.add(one);

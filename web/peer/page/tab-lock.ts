@@ -18,10 +18,10 @@ export interface TabLockOptions {
 
 /** False if another tab holds the lock. It is held until the page ends. */
 export function lockTab(options: TabLockOptions): Promise<boolean> {
-  return 'locks' in navigator ? takeWebLock(options) : askOtherTabs(options);
+  return 'locks' in navigator ? acquireWebLock(options) : askOtherTabs(options);
 }
 
-function takeWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
+function acquireWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
   return new Promise((resolve) => {
     let isHeld = false;
     const hold = (lock: Lock | null): Promise<void> | null => {
@@ -33,12 +33,12 @@ function takeWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
         window.addEventListener('pagehide', ({ persisted }) => persisted && release()),
       );
     };
-    const take = async (): Promise<void> => {
+    const acquire = async (): Promise<void> => {
       await navigator.locks.request(NAME, steals ? { steal: true } : { ifAvailable: true }, hold);
       if (!isHeld)
         await navigator.locks.request(NAME, { signal: AbortSignal.timeout(WAIT_MS) }, hold);
     };
-    take().catch((error: Error) => {
+    acquire().catch((error: Error) => {
       if (isHeld) onLost();
       // Where storage is blocked, so are locks; the worker finds that out and says so.
       else resolve(error.name === 'SecurityError');
@@ -52,12 +52,12 @@ function askOtherTabs({ onLost, steals }: TabLockOptions): Promise<boolean> {
   const say = (word: 'who' | 'me' | 'taken'): void => channel.postMessage(word);
   return new Promise((resolve) => {
     let isHeld = false;
-    const take = (): void => {
+    const acquire = (): void => {
       isHeld = true;
       say('taken');
       resolve(true);
     };
-    const timer = setTimeout(take, steals ? 0 : WAIT_MS);
+    const timer = setTimeout(acquire, steals ? 0 : WAIT_MS);
     channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
       if (data === 'who') return isHeld ? say('me') : undefined;
       if (data === 'me' && isHeld) return;

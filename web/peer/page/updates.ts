@@ -35,7 +35,7 @@ export class PageUpdates {
   }
 
   /** Reloads into the new build. */
-  take(): void {
+  accept(): void {
     const waiting = this.#registration?.waiting ?? null;
     if (waiting === null) return location.reload();
     navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());

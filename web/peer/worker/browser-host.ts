@@ -204,7 +204,7 @@ export class BrowserHost {
         void this.#user.devices.onHidden();
         return;
       case 'push-target':
-        this.#push.take(message);
+        this.#push.setTarget(message);
         return;
       case 'history-decided':
         void this.#histories.decide(message.group, message.isWanted);

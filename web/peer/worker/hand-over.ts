@@ -39,7 +39,10 @@ export async function staysRetired(tree: FileTree, resumes: boolean): Promise<bo
 }
 
 /** Imports the hand-over data at a Home Screen app's first start; later starts ignore it. False if the import fails. */
-export async function takeOver(tree: FileTree, { parcel, until }: OfferedParcel): Promise<boolean> {
+export async function importHandOver(
+  tree: FileTree,
+  { parcel, until }: OfferedParcel,
+): Promise<boolean> {
   if (Object.keys(tree.documents(DATA)).length > 0) return true;
   const unpacked = Date.now() <= until ? await unpackParcel(parcel) : null;
   if (unpacked === null) return false;

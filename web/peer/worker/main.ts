@@ -9,7 +9,7 @@ import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
-import { staysRetired, takeOver } from './hand-over.ts';
+import { staysRetired, importHandOver } from './hand-over.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
@@ -46,7 +46,7 @@ async function start(facts: PageFacts): Promise<BrowserHost | null> {
       post({ kind: 'retired' });
       return null;
     }
-    if (facts.parcel !== null && !(await takeOver(storage.tree, facts.parcel))) {
+    if (facts.parcel !== null && !(await importHandOver(storage.tree, facts.parcel))) {
       post({ kind: 'stopped', obstacle: { kind: 'bad-parcel' } });
       return null;
     }

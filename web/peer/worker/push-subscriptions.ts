@@ -33,7 +33,7 @@ export class PushSubscriptions implements GroupListener {
     this.onGroupsChanged();
   }
 
-  take(message: PushTargetMessage): void {
+  setTarget(message: PushTargetMessage): void {
     this.#page = message;
     this.onGroupsChanged();
   }

@@ -156,10 +156,10 @@ export class GroupFiles implements FileHandlers {
 
 /** Converts a disk error into a refusal. */
 async function refusingOnError<Value>(
-  take: () => Promise<Result<Value, PeerError>>,
+  work: () => Promise<Result<Value, PeerError>>,
 ): Promise<Result<Value, PeerError>> {
   try {
-    return await take();
+    return await work();
   } catch (error) {
     return notReady(t.files.notCopied((error as Error).message));
   }

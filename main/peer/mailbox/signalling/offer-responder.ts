@@ -91,7 +91,7 @@ export class OfferResponder {
       if (openAnswer(replyKey, item.content) !== null) drop();
     const opened = this.#open(item);
     const offer = opened === null ? null : decodeOffer(opened.content);
-    if (opened !== null && offer !== null && this.#takeUp(offer, opened.source))
+    if (opened !== null && offer !== null && this.#tryAccept(offer, opened.source))
       this.#answerInTurn(offer, opened.source, item.tag);
   }
 
@@ -110,7 +110,7 @@ export class OfferResponder {
   }
 
   /** False for an offer that is stale, replayed, or over its source's rate. */
-  #takeUp({ replyKey, sentAt }: SdpOffer, source: string): boolean {
+  #tryAccept({ replyKey, sentAt }: SdpOffer, source: string): boolean {
     const [id, now] = [hexOf(replyKey), wallNow()];
     for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
     if (Math.abs(now - sentAt) > FRESH_MS || this.#seen.has(id)) return false;

@@ -89,7 +89,7 @@ export class DetachedMessages {
     const { core, group, onAdded } = this.#deps;
     if (this.#isClosed) return;
     const added: MessageId[] = [];
-    const take = (message: Message): boolean => {
+    const addIfNew = (message: Message): boolean => {
       const { after, body, id } = message;
       if (this.has(id) || core.replica?.pendingMessage(id) !== undefined) return false;
       // A body is a slice of a frame or an envelope, which it would keep alive.
@@ -100,10 +100,11 @@ export class DetachedMessages {
     };
     for (const message of messages) {
       const hasRoom = this.#controlBytes < CONTROL_BYTES_MAX;
-      if (isControlRecord(message.body) && hasRoom && take(message)) onAdded(message);
+      if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
     }
     for (const message of messages) {
-      if (!isControlRecord(message.body) && group.roster?.isMember(message.author)) take(message);
+      if (!isControlRecord(message.body) && group.roster?.isMember(message.author))
+        addIfNew(message);
     }
     if (added.length === 0) return;
     this.#evict();

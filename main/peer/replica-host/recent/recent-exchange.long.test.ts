@@ -54,7 +54,7 @@ describe('the limits of the exchange', () => {
       source: { select },
     });
     exchange.connected({ id: 2, key: keyOf(2) }, features);
-    const take = (frame) => exchange.takeFrame(2, encodeRecentFrame(frame));
+    const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));
     return { addUnlessLogged, exchange, select, sent, take };
   }
   const REPLY = { kind: 'reply', commit: 9_000, messages: [messageOf(1, 2)] };
@@ -97,7 +97,7 @@ describe('the limits of the exchange', () => {
     const { addUnlessLogged, exchange, take } = connect({ isIntact: false });
     expect(take(REPLY)).toBe(true);
     exchange.noteCommit(2, 9_000);
-    expect([take(REPLY), exchange.takeFrame(2, new Uint8Array([7]))]).toEqual([false, false]);
+    expect([take(REPLY), exchange.handleFrame(2, new Uint8Array([7]))]).toEqual([false, false]);
     expect(addUnlessLogged).not.toHaveBeenCalled();
   });
 });

@@ -89,7 +89,7 @@ export class RecentExchange {
   }
 
   /** False for a malformed frame, which closes the connection. */
-  readonly takeFrame = (from: PeerId, content: Uint8Array): boolean => {
+  readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
     const [frame, partner] = [decodeRecentFrame(content), this.#partners.get(from)];
     if (frame === null || partner === undefined) return frame !== null;
     if (frame.kind === 'request') {

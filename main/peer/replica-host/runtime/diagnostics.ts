@@ -118,7 +118,7 @@ export class Diagnostics {
   }
 
   /** Handles dial-back requests and results; false for any other presence. */
-  take(who: PeerKey, presence: Presence): boolean {
+  handlePresence(who: PeerKey, presence: Presence): boolean {
     if (presence.kind === 'dial-back') void this.#dialBack(who);
     else if (presence.kind === 'dial-back-result') this.#onDialBackResult?.(presence.isReached);
     else return false;

@@ -168,7 +168,7 @@ export class Refusals {
     this.#deps = deps;
   }
 
-  take(refused: ConnectionRefused): void {
+  handle(refused: ConnectionRefused): void {
     if (isNoBrowsers(refused)) {
       if (refused.by === 'them') this.#reportBan();
       return;

@@ -45,7 +45,7 @@ export class MockPushService {
     const service = new MockPushService();
     const server = createServer((request, response) => {
       void buffer(request)
-        .then((body) => service.#take(service.origin + request.url, request.headers, body))
+        .then((body) => service.#handlePush(service.origin + request.url, request.headers, body))
         .catch(() => 400)
         .then((status) => {
           service.statuses.push(status);
@@ -80,7 +80,7 @@ export class MockPushService {
     return { ...(await this.subscribe(serverKey)), vapidKey: d };
   }
 
-  async #take(endpoint: string, headers: IncomingHttpHeaders, body: Buffer): Promise<number> {
+  async #handlePush(endpoint: string, headers: IncomingHttpHeaders, body: Buffer): Promise<number> {
     const subscriber = this.#subscribers.get(endpoint);
     if (subscriber === undefined) return 404;
     if (body.length > 4_096) return 413;
