@@ -36,7 +36,7 @@ import { askExportPath, askSavePath } from './app/files/save-dialog.ts';
 import { InspectorWindows } from './app/inspector/inspector-windows.ts';
 import { startLabProcess } from './app/inspector/lab-process.ts';
 import { sendEvent, serveRequests } from './app/ipc-server.ts';
-import { followLinks, leaveOnClose } from './app/lifecycle.ts';
+import { followLinks, hideOrQuitOnClose } from './app/lifecycle.ts';
 import { runNetworkServiceInProcess } from './app/network-service.ts';
 import { PhonePages } from './app/phone-pages.ts';
 import {
@@ -61,7 +61,7 @@ import {
 import { Notifications } from './app/system/notifications.ts';
 import { systemRegion } from './app/system/region.ts';
 import { delaySleep } from './app/system/sleep-inhibitor.ts';
-import { leaveForSleep } from './app/system/sleep.ts';
+import { suspendOnSleep } from './app/system/sleep.ts';
 import { isStartedAtLogin, renewStartAtLogin, startAtLogin } from './app/system/start-at-login.ts';
 import { TrayIcon } from './app/system/tray.ts';
 import { canInstall, releaseUrlOf, siteUrlOf } from './app/updates/releases.ts';
@@ -269,7 +269,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const controlSocket = serveControlSocket(root, null, log);
   app.once('will-quit', () => controlSocket.close());
   serveRequests({ groups: manager, user: services.user, windowSession, system }, log);
-  leaveOnClose(window, { ...services, store, tray });
+  hideOrQuitOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
   if (hidden) windowSession.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
@@ -333,7 +333,7 @@ function openGroups(
   });
   manager.subscribe(user);
   const sleeper = user.devices.withReadMarkFlush(suspendable);
-  const suspend = leaveForSleep(powerMonitor, sleeper, () => delaySleep(log), log);
+  const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(log), log);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relaySupply?.recheck());

@@ -130,7 +130,7 @@ function hashesAt(phone, messages) {
 }
 
 /** Sends a photo, a voice message and a PDF, and closes the page once each has its tick. */
-async function leaveFiles(phone, throttle) {
+async function postFiles(phone, throttle) {
   const ticked = () =>
     phone.evaluate(() =>
       [...document.querySelectorAll('article:has([data-tick=sent])')].map(
@@ -188,8 +188,8 @@ test(
     const ben = await joinInChromium(invitationPageUrl(site.url, await linkOf(ada)), 'Ben');
     await quit(ada);
 
-    await receiveFiles(mia, await leaveFiles(ben, throttle));
-    await receiveFiles(ben, await leaveFiles(mia, throttle));
+    await receiveFiles(mia, await postFiles(ben, throttle));
+    await receiveFiles(ben, await postFiles(mia, throttle));
   },
 );
 

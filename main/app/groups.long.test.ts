@@ -82,7 +82,7 @@ beforeEach(() => {
 
 afterEach(async () => {
   vi.useRealTimers();
-  await manager.leave();
+  await manager.shutDown();
   store.flush();
   rmSync(root, { recursive: true });
 });
@@ -190,7 +190,7 @@ describe('starting', () => {
       node.refusal = refusal;
       const joining = windowSession.startScreen.joinGroup(form);
       await vi.waitFor(() => expect(node.opened).toHaveLength(1));
-      const leaving = manager.leave();
+      const leaving = manager.shutDown();
       starting.open();
       await Promise.all([joining, leaving]);
       expect(phases()).toEqual([]);
@@ -534,7 +534,7 @@ describe('joining', () => {
 
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
-    await manager.leave();
+    await manager.shutDown();
     store = openSettingsStore(root, log);
     begin();
     await showFirst();
@@ -997,7 +997,7 @@ describe('an open group', () => {
     node.left = leaving.passed;
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     let left = false;
-    const leave = manager.leave().then(() => {
+    const leave = manager.shutDown().then(() => {
       left = true;
     });
     await vi.advanceTimersByTimeAsync(3_499);
@@ -1014,7 +1014,7 @@ describe('an open group', () => {
     node.left = gone.passed;
     const order: string[] = [];
     const parting = windowSession.leaveGroup({ group: ref });
-    const leaving = manager.leave().then(() => order.push('may end'));
+    const leaving = manager.shutDown().then(() => order.push('may end'));
     // Everything that does not wait for the peer has finished by then.
     await new Promise((resolve) => setImmediate(resolve));
     order.push('node has left');

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { BrowserWindow } from 'electron';
 import { afterAll, expect, test, vi } from 'vitest';
-import { type ShutdownOptions, leaveOnClose } from './lifecycle.ts';
+import { type ShutdownOptions, hideOrQuitOnClose } from './lifecycle.ts';
 
 const story = vi.hoisted(() => [] as string[]);
 
@@ -52,7 +52,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       isAnyOpen: false,
       hasUnpostedJoin: false,
       flushMail: async () => undefined,
-      leave: async () => undefined,
+      shutDown: async () => undefined,
     },
     windowSession: { setVisible: nothing },
     store: {
@@ -68,7 +68,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
     notifications: { hideAll: nothing },
     updates: { ...updates, keep: () => story.push('stay'), replace: nothing },
   };
-  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
+  hideOrQuitOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   return () => void window.emit('close', { preventDefault: nothing });
 }
 
@@ -100,7 +100,7 @@ test('on Windows query-session-end the app leaves its groups and flushes its set
     store: { flush: () => story.push('write') },
     suspend: () => story.push('goodbye'),
   };
-  leaveOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
+  hideOrQuitOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   window.emit('query-session-end', {});
   await vi.waitFor(() => {
     expect(story).toEqual(['write', 'goodbye', 'hand over the draft', 'write']);

@@ -1,5 +1,5 @@
 /**
- * The app's lifecycle: closing hides the window, quitting leaves all groups first, a second instance focuses the
+ * The app's lifecycle: closing hides the window, quitting stops all peers first, a second instance focuses the
  * window, and a `lockstep://` link opens its group or the start screen. Closing must never leave the app running but
  * unreachable, and quitting must never take longer than a graceful leave may.
  */
@@ -42,15 +42,15 @@ export interface ShutdownOptions {
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
   readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
-  /** Leaves all groups, and reopens them if the user turns out to be still active. */
+  /** Suspends all peers, and resumes them if the user turns out to be still active. */
   readonly suspend: () => void;
 }
 
 /**
- * Closing the window hides it if a tray icon can bring it back. Otherwise, and on quit, the app leaves all groups and
+ * Closing the window hides it if a tray icon can bring it back. Otherwise, and on quit, the app stops all peers and
  * exits, after a confirmation if anything is unreplicated.
  */
-export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): void {
+export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOptions): void {
   let quits = false;
   let isClosing = false;
   const sessionEnd = noticeSessionEnd(window, closing);
@@ -78,7 +78,7 @@ export function leaveOnClose(window: BrowserWindow, closing: ShutdownOptions): v
         : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
       else if (ends && (await mayStop())) {
-        await leaveAndQuit(window, closing);
+        await shutDownAndQuit(window, closing);
         return;
       }
       // Without a tray icon the window stays visible, or the app would be unreachable.
@@ -110,7 +110,7 @@ function noticeSessionEnd(window: BrowserWindow, { store, suspend }: ShutdownOpt
     event?.preventDefault();
     quit();
   });
-  // Windows queries all programs first and ends them soon after they answer, so the app leaves and flushes on the
+  // Windows queries all programs first and ends them soon after they answer, so the app suspends and flushes on the
   // query. Electron 33's types lack this event.
   (window as NodeJS.EventEmitter).on('query-session-end', () => {
     store.flush();
@@ -193,13 +193,13 @@ async function confirm(
   return response === 1 || sessionEnd.aborted;
 }
 
-async function leaveAndQuit(window: BrowserWindow, closing: ShutdownOptions): Promise<void> {
+async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions): Promise<void> {
   const { store, manager, discovery, notifications, updates, views } = closing;
   window.hide();
   discovery.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
-  await Promise.all([manager.leave(), flushRenderer(window), explained]);
+  await Promise.all([manager.shutDown(), flushRenderer(window), explained]);
   store.flush();
   // Electron can crash if it exits while a worker is still running.
   await withTimeout(views.close(), SHUTDOWN_STEP_MS);

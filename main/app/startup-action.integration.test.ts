@@ -38,7 +38,7 @@ beforeEach(() => {
 });
 
 afterEach(async () => {
-  await manager.leave();
+  await manager.shutDown();
   store.flush();
   rmSync(root, { recursive: true });
 });
@@ -165,7 +165,7 @@ describe('an invite on the clipboard', () => {
 
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
-    await manager.leave();
+    await manager.shutDown();
     store = openSettingsStore(root, log);
     await start();
   }

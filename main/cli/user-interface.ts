@@ -30,7 +30,7 @@ export interface HeadlessInterface {
 export interface SessionActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
-  /** Leaves the group and ends the process. */
+  /** Stops the peer with `Peer.leave`, and ends the process. */
   readonly quit: (how?: LeaveMode) => void;
   /** Forks the group without its lost members, or joins another member's fork. False if there is no fork to join. */
   readonly fork: (how: ForkRequest['kind']) => boolean;

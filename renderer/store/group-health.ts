@@ -5,7 +5,7 @@
 import type { PeerStatus } from '../../shared/model.ts';
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { canLeaveMail, usesMailbox } from '../../shared/mailbox/reach.ts';
+import { canPostMail, usesMailbox } from '../../shared/mailbox/reach.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { selfOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
@@ -61,7 +61,7 @@ export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): Group
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
   const isNormal =
-    health.kind === 'alone' ? canLeaveMail(status) : health.kind === 'few' && usesMailbox(status);
+    health.kind === 'alone' ? canPostMail(status) : health.kind === 'few' && usesMailbox(status);
   return isNormal ? { ...health, tone: 'calm', detail: '', composerHint: '' } : health;
 }
 

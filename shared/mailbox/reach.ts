@@ -22,8 +22,8 @@ export function hasMailRecipients({ key: self, mailbox, members }: PeerStatus): 
     .some(({ key }) => key !== self && !mailbox.unreachable.includes(key));
 }
 
-/** Whether a message that is written now can be left for another member. */
-export function canLeaveMail(status: PeerStatus): boolean {
+/** Whether a message that is written now can be posted for another member. */
+export function canPostMail(status: PeerStatus): boolean {
   const { mailbox } = status;
   return mailbox !== undefined && hasUsableRelay(mailbox) && hasMailRecipients(status);
 }

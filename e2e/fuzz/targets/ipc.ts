@@ -239,7 +239,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     assertInvariant(wrong === null || refused, `${name} was served although ${wrong}`);
   }
   for (const url of openedUrls) assertInvariant(/^(https?|mailto):/.test(url), `opened ${url}`);
-  await manager.leave();
+  await manager.shutDown();
   store.flush();
 }
 

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { leaveForSleep } from './sleep.ts';
+import { suspendOnSleep } from './sleep.ts';
 
 let monitor: EventEmitter;
 /** Seconds since the last user input. */
@@ -16,7 +16,7 @@ beforeEach(() => {
   idle = 0;
   story = [];
   let locks = 0;
-  leaveForSleep(
+  suspendOnSleep(
     Object.assign(monitor, { getSystemIdleTime: () => idle }),
     {
       suspend: () => {

@@ -1,5 +1,5 @@
 /**
- * Leaves all groups before the computer sleeps and reopens them when it wakes. It follows the system's power events,
+ * Suspends all peers before the computer sleeps and resumes them when it wakes. It follows the system's power events,
  * and recovers from an announced sleep that never happens.
  */
 import type { Logger } from '../../peer/logger.ts';
@@ -24,7 +24,7 @@ const AWAKE_CHECK_MS = 10_000;
  * their groups. Returns a function that suspends them for a logout; they resume on user input, in case the logout is
  * cancelled.
  */
-export function leaveForSleep(
+export function suspendOnSleep(
   monitor: PowerMonitor,
   suspendable: Pick<SuspendablePeers, 'suspend' | 'resume'>,
   delaySleep: () => ReleaseSleepLock,

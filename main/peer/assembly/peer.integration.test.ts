@@ -296,7 +296,7 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
   expect(await speech.sendText({ text: '' })).toMatchObject({ error: { code: 'BAD_COMMAND' } });
-  await opened.value.leave('for-good');
+  await opened.value.leave('permanent');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
   const inApp = await openPeer({ ...optionsOn({ folder }), staysReadable: true }, () => undefined);

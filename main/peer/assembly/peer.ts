@@ -162,10 +162,10 @@ export class Peer {
   }
 
   /**
-   * Leaves the group gracefully within three seconds, then closes. Idempotent. `for-good` also records a departure,
-   * which reaches the members that are online.
+   * Graceful leave: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
+   * `how` is `permanent`: that also writes a departure record, which reaches the members that are online.
    */
-  leave(how: LeaveMode = 'for-now'): Promise<void> {
+  leave(how: LeaveMode = 'temporary'): Promise<void> {
     return this.#components.shutdown.leave(how);
   }
 

@@ -27,7 +27,7 @@ const OUTCOME_UNKNOWN: PeerError = {
 };
 
 /** Whether the peer will come back. */
-export type LeaveMode = 'for-now' | 'for-good';
+export type LeaveMode = 'temporary' | 'permanent';
 
 export interface ShutdownDeps {
   readonly core: CoreRunner;
@@ -109,7 +109,7 @@ export class Shutdown {
   /** See `Peer.leave`. */
   leave(how: LeaveMode): Promise<void> {
     const { lifecycle, outbox } = this.#deps;
-    if (how === 'for-good') void outbox.send(DEPARTURE, new Uint8Array(0));
+    if (how === 'permanent') void outbox.send(DEPARTURE, new Uint8Array(0));
     this.#leaving ??= lifecycle.isReadOnly ? this.close() : this.#leave();
     lifecycle.enter('leaving');
     return this.#leaving;
@@ -118,12 +118,12 @@ export class Shutdown {
   async #leave(): Promise<void> {
     this.#deps.core.drain();
     this.#deps.outbox.refuseQueued(NOT_READY);
-    await withTimeout(Promise.all([this.#leaveGroup(), this.#deps.mailbox.flush()]), LEAVE_MS);
+    await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
   }
 
   /** Waits until the user's messages are durable: an accepted message is never lost. */
-  async #leaveGroup(): Promise<void> {
+  async #leaveVoterSet(): Promise<void> {
     const { core, outbox } = this.#deps;
     await outbox.settled();
     if (core.replica === null || this.#closing !== null) return;

@@ -67,7 +67,7 @@ export class GroupManager {
     this.#listeners.add(listener);
   }
 
-  /** True after `leave`: no group opens, and listeners get no more card updates. */
+  /** True after `shutDown`: no group opens, and listeners get no more card updates. */
   get hasEnded(): boolean {
     return this.#ended;
   }
@@ -203,7 +203,7 @@ export class GroupManager {
   async leavePermanently(group: GroupSession): Promise<void> {
     const { forgetInvite, store, log } = this.#options;
     const { ref } = group;
-    await this.drop(group, 'for-good');
+    await this.drop(group, 'permanent');
     const id = store.group(ref)?.group;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
@@ -227,8 +227,8 @@ export class GroupManager {
     if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged();
   }
 
-  /** Leaves all groups concurrently, for shutdown. The manager is unusable afterwards. */
-  async leave(): Promise<void> {
+  /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
+  async shutDown(): Promise<void> {
     this.#ended = true;
     this.#options.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);

@@ -29,7 +29,7 @@ test('people who were turned away are stored at once, and shown until they are d
     group.dismissTurnedAway({ state: 'muted' });
     expect(report('Ben', 'Cleo', 'Dan')).toBeUndefined();
   } finally {
-    await manager.leave();
+    await manager.shutDown();
     store.flush();
     rmSync(folder, { recursive: true });
   }

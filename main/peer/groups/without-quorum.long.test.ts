@@ -27,7 +27,7 @@ function appAt(root: string) {
     store,
   );
   const close = async (): Promise<void> => {
-    await manager.leave();
+    await manager.shutDown();
     store.flush();
   };
   onTestFinished(close);

@@ -107,7 +107,7 @@ export class ConnectionLimiter {
     let firstReleaseAt: number | null = null;
     return {
       release: (bytes = 0) => {
-        this.#leave(pending);
+        this.#untrack(pending);
         firstReleaseAt ??= this.#now();
         // An authenticated connection releases its slot twice: after the handshake, and when it closes. One that fails to
         // authenticate is closed at once, so a long time between the two calls means that it has authenticated.
@@ -117,7 +117,7 @@ export class ConnectionLimiter {
     };
   }
 
-  #leave(pending: PendingConnection): void {
+  #untrack(pending: PendingConnection): void {
     if (this.#unauthenticated.delete(pending)) pending.place.here--;
   }
 
@@ -141,7 +141,7 @@ export class ConnectionLimiter {
   #evictOldestOf(place: SourceState): void {
     for (const pending of this.#unauthenticated) {
       if (pending.place !== place) continue;
-      this.#leave(pending);
+      this.#untrack(pending);
       pending.close();
       return;
     }

@@ -235,13 +235,13 @@ function Form(props: {
     else setError(sent.error.message);
   }
 
-  const leave = (how: 'discard' | 'keep') => (): void => {
+  const closeWith = (how: 'discard' | 'keep') => (): void => {
     draft[how]();
     onClose();
   };
 
   return (
-    <Dialog title={props.title} onClose={leave('keep')}>
+    <Dialog title={props.title} onClose={closeWith('keep')}>
       <form
         ref={form}
         className="dialog-form list-form"
@@ -256,7 +256,7 @@ function Form(props: {
         {props.children}
         <FieldError message={error} />
         <div className="dialog-actions">
-          <button type="button" className="button" onClick={leave('discard')}>
+          <button type="button" className="button" onClick={closeWith('discard')}>
             {t.common.cancel}
           </button>
           <button type="submit" className="button button-primary">

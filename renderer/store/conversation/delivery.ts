@@ -1,7 +1,7 @@
 /** Derives the delivery state of one of the user's messages from peer connections, the mailbox and read receipts. Pure. */
 import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { canLeaveMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { canPostMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
 import { isOnServer } from '../../../shared/mailbox/status.ts';
 import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
@@ -91,7 +91,7 @@ function deliveryByMail(
     // It is neither being sent nor waiting in the mailbox.
     if (tracked.isStranded === true) return null;
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
-    return isPosted && status.mailbox?.relays.length === 1 && canLeaveMail(status) ? SENT : SENDING;
+    return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
   }
   // Only the device that wrote a message tracks its delivery by mail.
   if ('device' in content && content.device !== undefined && content.device !== status.key)

@@ -46,7 +46,7 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   noteReported(s, peer, peer.promised);
   limitNonVoterConnections(s, isFinalLearner(s, peer.key));
   if (s.isLearner) noteAddressChange(s);
-  if (restarted) leaveLeader(s, peer.id);
+  if (restarted) unfollowRestartedLeader(s, peer.id);
   noteStatusChange(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
   greet(s, peer.id);
@@ -71,7 +71,7 @@ function limitNonVoterConnections(s: ReplicaState, ofLearners: boolean): void {
 }
 
 /** Stops following a leader that has restarted: its new process does not resume the epoch (S6). */
-function leaveLeader(s: ReplicaState, peer: PeerId): void {
+function unfollowRestartedLeader(s: ReplicaState, peer: PeerId): void {
   const { role } = s;
   const follows = role.kind === 'following' || role.kind === 'following-provisionally';
   if (follows && role.leader === peer) becomeLeaderless(s);

@@ -279,7 +279,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
     return;
   }
   commitTo(s, Math.min(batch.commitIndex, batch.prev.seq + final.length));
-  leaveOutdatedLeader(s);
+  unfollowOutdatedLeader(s);
   orderHeldFor(s, final);
   const target = Math.max(wanted, batch.commitIndex);
   if (target > s.commitIndex && final.length > 0) {
@@ -292,7 +292,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
 }
 
 /** Final entries of a higher epoch show that the followed leader has been replaced. */
-export function leaveOutdatedLeader(s: ReplicaState): void {
+export function unfollowOutdatedLeader(s: ReplicaState): void {
   const { role } = s;
   if (role.kind === 'following' && role.via === null && compareEpochs(role.epoch, s.promised) < 0) {
     becomeLeaderless(s);

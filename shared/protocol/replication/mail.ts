@@ -23,7 +23,7 @@ import {
 } from '../types.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { adopt, isChain, rollBackOwnEntries } from './append.ts';
-import { giveUpOutdatedLead, leaveOutdatedLeader } from './catch-up.ts';
+import { giveUpOutdatedLead, unfollowOutdatedLeader } from './catch-up.ts';
 import { commitTo } from './commit.ts';
 import { onMailedMessages, orderHeldFor } from './submission.ts';
 
@@ -135,7 +135,7 @@ function commitCheckpoint(s: ReplicaState, seq: Seq): void {
   const final = s.log.slice(s.commitIndex + 1, seq);
   noteGroupActivity(s);
   commitTo(s, seq);
-  leaveOutdatedLeader(s);
+  unfollowOutdatedLeader(s);
   orderHeldFor(s, final);
 }
 
@@ -186,5 +186,5 @@ function restorePromise(s: ReplicaState, promised: Epoch): void {
   ) {
     becomeLeaderless(s);
   }
-  leaveOutdatedLeader(s);
+  unfollowOutdatedLeader(s);
 }

@@ -226,7 +226,7 @@ export class BrowserHost {
     if (question.kind === 'file') return readFile(this.#manager, question.wanted);
     if (question.kind === 'device-links') return this.#user.devices.makeLinks();
     if (question.kind === 'open') return this.#openShown(question.group);
-    await this.#manager.leave();
+    await this.#manager.shutDown();
     this.#store.flush();
     return null;
   }

@@ -59,7 +59,7 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
 }
 
 async function quit(): Promise<void> {
-  await manager.leave();
+  await manager.shutDown();
   store.flush();
 }
 

@@ -33,7 +33,7 @@ test('invites for the renderer point to the current site; those passed between a
     site = 'https://b.example';
     expect(open?.invites.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
   } finally {
-    await manager.leave();
+    await manager.shutDown();
     store.flush();
     rmSync(folder, { recursive: true });
   }

@@ -1,5 +1,5 @@
 /**
- * Opens, reopens and leaves one group's peer, and owns the group's phase (opening, joining, open, ended). It retries
+ * Opens, reopens and stops one group's peer, and owns the group's phase (opening, joining, open, ended). It retries
  * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
  * are dropped.
  */
@@ -219,7 +219,7 @@ export class GroupOpener {
     return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
   }
 
-  /** Opens a stored group, after leaving it if it is open. */
+  /** Opens a stored group, after stopping its peer if that runs. */
   async reopen(asked: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.leave();
     const stored = this.#stored();
@@ -230,16 +230,16 @@ export class GroupOpener {
   }
 
   /**
-   * Leaves the group for now or for good, gracefully if the others answer in time. Also waits for peers that are
+   * Stops the peer with `Peer.leave`, gracefully if the others answer in time. Also waits for peers that are
    * still starting or closing.
    */
   async leave(how?: LeaveMode): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
-    await this.#untilEnded(this.#leaveGroupOf(attempt, how));
+    await this.#untilEnded(this.#stopPeerOf(attempt, how));
   }
 
-  async #leaveGroupOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
+  async #stopPeerOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
     if (attempt === null) return;
     const { started, openGroup, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.

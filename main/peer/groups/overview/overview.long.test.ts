@@ -44,7 +44,7 @@ function appAt(root = temporaryFolder()) {
     },
   });
   const close = async (): Promise<void> => {
-    await manager.leave();
+    await manager.shutDown();
     store.flush();
   };
   onTestFinished(close);

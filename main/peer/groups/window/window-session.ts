@@ -200,7 +200,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
     const group = this.#options.manager.get(ref);
-    if (group !== null) await this.#options.user.leave(group);
+    if (group !== null) await this.#options.user.leavePermanently(group);
     return null;
   }
 
@@ -281,11 +281,11 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** Schedules a card update. */
   onGroupsChanged(): void {
     this.#cardsDue.within(CARDS_MS);
-    this.#leaveEndedInvitation();
+    this.#deselectEndedInvitation();
   }
 
   /** If the invitation on screen has been ignored or withdrawn, selects the group through which it arrived. */
-  #leaveEndedInvitation(): void {
+  #deselectEndedInvitation(): void {
     const shown = this.#invitation;
     if (shown === null) return;
     const { chats = [], invitations = [] } = this.#options.user.view().direct ?? {};

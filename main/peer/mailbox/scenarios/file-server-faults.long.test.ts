@@ -10,7 +10,7 @@ import {
   countOf,
   expectFile,
   expectMail,
-  leaveFile,
+  postFile,
   oldGroup,
   PHONE,
   sendFile,
@@ -51,7 +51,7 @@ test('every file gets a first copy although the second server stalls', async () 
 test('a request is served once, also after the clock is set back', async () => {
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
-  const message = await leaveFile(ada, FORM);
+  const message = await postFile(ada, FORM);
   for (const { blobs } of world.servers) blobs.clear();
   const peer = await ben.start();
   await expectMail(peer, message, { kind: 'gone' });
@@ -99,7 +99,7 @@ test('a recent file that came over a connection can be fetched again by mail', a
 test('a file no longer counts as stored when both servers are down at its check', async () => {
   const world = await World.withFileServers();
   const [ada] = await world.pairByMail();
-  const message = await leaveFile(ada, FORM);
+  const message = await postFile(ada, FORM);
   for (const { habits } of world.servers) habits.requestsLeft = 0;
   letPass(5 * DAY_MS);
   const peer = await ada.startAndRead();

@@ -5,7 +5,7 @@ import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { finalAt, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
-import { countOf, expectFile, expectMail, leaveFile, sendFile } from './testing/blobs.ts';
+import { countOf, expectFile, expectMail, postFile, sendFile } from './testing/blobs.ts';
 
 const FORM = randomBytes(90_000);
 const VIDEO = randomBytes(5 * FILE_CHUNK_BYTES + 7);
@@ -77,7 +77,7 @@ test('what the servers have forgotten, any holder uploads again: on request, and
   const world = await World.withFileServers();
   const [ada, ben, cleo] = await world.threeVoters();
   const forget = () => world.servers.forEach(({ blobs }) => blobs.clear());
-  const message = await leaveFile(ada, FORM);
+  const message = await postFile(ada, FORM);
   let peer = await ben.start();
   await expectFile(peer, message, FORM);
   await quit(peer);
@@ -99,7 +99,7 @@ test('what the servers have forgotten, any holder uploads again: on request, and
 test('a large file waits on a metered connection until it is asked for, and a larger one is never uploaded', async () => {
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
-  const huge = await leaveFile(ada, Buffer.alloc(MAILED_FILE_BYTES_MAX + 1));
+  const huge = await postFile(ada, Buffer.alloc(MAILED_FILE_BYTES_MAX + 1));
   expect(countOf(world, 'PUT')).toBe(0);
   const large = Buffer.alloc(SMALL_FILE_BYTES_MAX + 1);
   const sender = await ada.startAndRead();
@@ -125,6 +125,6 @@ test('only an admin chooses the servers, and switching the mailbox off withdraws
     await finalAt(peer, peer.mailbox.chooseRelays({ relays }));
   await until(() => expect(peer.status().mailbox?.fileServers).toEqual([]));
   await quit(peer);
-  await leaveFile(ada, FORM);
+  await postFile(ada, FORM);
   expect(world.servers.flatMap(({ requests }) => requests)).toEqual([]);
 });

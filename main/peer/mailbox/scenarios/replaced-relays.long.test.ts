@@ -29,7 +29,7 @@ function untilRead(peer: Peer, text: string): Promise<void> {
 }
 
 /** Writes a text, and quits once the writer reports it as left for an absent member. */
-async function leaveText(peer: Peer, text: string): Promise<void> {
+async function postText(peer: Peer, text: string): Promise<void> {
   const id = valueOf(await peer.messages.sendText({ text }));
   await until(async () => {
     await peer.mailbox.flush();
@@ -46,12 +46,12 @@ test.each(['pending', 'final'])(
     const [ada, ...others] = await (state === 'final' ? world.pairByMail() : world.threeVoters());
     await replaceRelays(world, await ada.startAndRead());
     letPass(15 * DAY_MS);
-    await leaveText(await ada.start(), 'hello');
+    await postText(await ada.start(), 'hello');
 
     for (const person of others) {
       const peer = await person.start();
       await untilRead(peer, 'hello');
-      await leaveText(peer, `from ${person.name}`);
+      await postText(peer, `from ${person.name}`);
     }
     const peer = await ada.start();
     await untilRead(peer, 'from Ben');
@@ -71,7 +71,7 @@ test('a letter on the replaced relays is answered after months, and nothing is p
   expect(postedSince()).toEqual([]);
   expect(peer.mailbox.deliveries().flatMap(({ leftFor }) => leftFor)).toEqual([]);
 
-  await leaveText(await ben.start(), 'anybody there?');
+  await postText(await ben.start(), 'anybody there?');
   peer = await ada.start();
   await untilRead(peer, 'anybody there?');
   await quit(peer);
@@ -87,6 +87,6 @@ test('an open link that names the replaced relays still admits', async () => {
   await requestToJoin(ben, invite);
   peer = await ada.start();
   await until(() => expect(namesAt(peer)).toContain('Ben'));
-  await leaveText(peer, 'welcome');
+  await postText(peer, 'welcome');
   await untilRead(await ben.start({ invite }), 'welcome');
 });

@@ -99,14 +99,14 @@ export class TestApp {
       isDead = true;
       // The peers end first, so nothing that the app would do at a quit reaches the others.
       await Promise.all(peers.map((peer) => peer.close()));
-      await manager.leave();
+      await manager.shutDown();
       store.flush();
     };
     await manager.openAll();
   }
 
   async quit(): Promise<void> {
-    await this.manager.leave();
+    await this.manager.shutDown();
     await this.kill();
   }
 

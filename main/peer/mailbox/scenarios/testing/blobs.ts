@@ -27,7 +27,7 @@ export async function sendFile(peer: Peer, bytes: Buffer): Promise<string> {
   );
 }
 
-export async function leaveFile(sender: Person, bytes: Buffer): Promise<string> {
+export async function postFile(sender: Person, bytes: Buffer): Promise<string> {
   const peer = await sender.startAndRead();
   const message = await sendFile(peer, bytes);
   await quit(peer);
