@@ -768,7 +768,7 @@ describe('an open group', () => {
     });
     const told = sent.flatMap((event) => {
       if (event.kind === 'message-accepted') return ['accepted'];
-      return event.kind === 'rows-changed' ? event.payload.settled : [];
+      return event.kind === 'rows-changed' ? event.payload.finalized : [];
     });
     expect(told).toEqual(['accepted', id]);
   });

@@ -90,7 +90,7 @@ const shows: HeadlessInterface = {
   showFinal: (entries) => shown.push(...entries.map(({ seq }) => `#${seq}`)),
   showError: ({ code }) => shown.push(code),
   handleLine: (line) => shown.push(`> ${line}`),
-  settled: () => behind,
+  idle: () => behind,
 };
 
 beforeEach(() => {

@@ -251,7 +251,7 @@ export class HeadlessSession {
       line: (line) => {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
-        const behind = this.#interface?.settled?.() ?? null;
+        const behind = this.#interface?.idle?.() ?? null;
         const isFree = !this.#output.overfull && this.#unaccepted < UNACCEPTED_MAX;
         if (isFree && behind === null) return;
         this.#inputPaused = true;
@@ -287,7 +287,7 @@ export class HeadlessSession {
   /** Waits for this peer's messages, then leaves. The exit code is 1 if any was never persisted. */
   async #endOfInput(): Promise<void> {
     if (this.#ending) return;
-    await this.#interface?.settled?.();
+    await this.#interface?.idle?.();
     await this.#ownShown();
     await this.#peer?.mailbox.finishUploads();
     if (this.#unaccepted > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;

@@ -23,7 +23,7 @@ export interface HeadlessInterface {
   readonly flush?: () => void;
   readonly handleLine: (line: string) => void;
   /** Resolves once all lines received so far have been handled; null if they already have. */
-  readonly settled?: () => Promise<unknown> | null;
+  readonly idle?: () => Promise<unknown> | null;
 }
 
 /** The session's operations that an interface may call. */

@@ -140,8 +140,8 @@ export function conversationOf(
 
 /** A live change that appends these rows and settles the pending messages with their ids. */
 export function changeTo(...rows: readonly Row[]): RowsChange {
-  const settled = rows.map(({ id }) => id);
-  return { ...conversationOf(rows), settled, skipped: null, missedTo: 0 };
+  const finalized = rows.map(({ id }) => id);
+  return { ...conversationOf(rows), finalized, skipped: null, missedTo: 0 };
 }
 
 let made = 0;

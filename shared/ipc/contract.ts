@@ -608,7 +608,7 @@ export const DEFAULT_SETTINGS: Settings = {
  */
 export interface RowsChange extends ConversationView {
   /** Messages that were pending and are now final. */
-  readonly settled: readonly MessageId[];
+  readonly finalized: readonly MessageId[];
   /** New messages from other members that are omitted from `rows`; null if there are none. */
   readonly skipped: SkippedRows | null;
   /** Entries up to this sequence number became final before this peer had caught up. */

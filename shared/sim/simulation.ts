@@ -234,7 +234,7 @@ export class Simulation extends SimCluster {
     }
     const twin = this.#twinAt(host, other);
     const known = host.replica?.refusalOf(this.hello(other)) ?? null;
-    if (known === null && twin !== undefined) return this.#settleClash(pair, twin, host);
+    if (known === null && twin !== undefined) return this.#resolveClash(pair, twin, host);
     if (known === null) {
       this.#mustBeUnknowing(host, other);
       return true;
@@ -249,7 +249,7 @@ export class Simulation extends SimCluster {
    * Resolves an id clash between two hosts. The one in this host's newest voter set keeps the id; if neither is, both
    * are notified. Neither is admitted yet: the id's owner will redial.
    */
-  #settleClash(newer: HostPair, older: HostPair, host: Host): false {
+  #resolveClash(newer: HostPair, older: HostPair, host: Host): false {
     const members = host.replica?.status().members ?? [];
     const hasVote = ({ self }: Host): boolean =>
       members.some(({ key, voter }) => voter && key === self.key);

@@ -63,7 +63,7 @@ async function checkLines(chunks: FuzzInput): Promise<void> {
   const cutter = new LineSplitter((line) => shown.handleLine(line), refuse);
   for (const chunk of chunks) cutter.feed(Buffer.from(chunk));
   cutter.end();
-  await shown.settled();
+  await shown.idle();
   await output.flushed(10_000);
 
   const answers = Buffer.concat(written).toString().split('\n').slice(0, -1);

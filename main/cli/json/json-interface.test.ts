@@ -104,7 +104,7 @@ test('a text is formatted only on request', async () => {
     machine.handleLine(JSON.stringify({ cmd: 'send', text, format }));
     machine.handleLine(JSON.stringify({ cmd: 'edit', message, text, format }));
   }
-  await machine.settled();
+  await machine.idle();
   const refused = { event: 'error', code: 'BAD_COMMAND', message: '"format" is true or false' };
   expect(told).toEqual([
     ...[text, asSpoiler('he')].flatMap((stored) => [
@@ -130,7 +130,7 @@ test("rejects commands about unknown messages, and changes to other members' mes
     { cmd: 'quit' },
   ];
   for (const command of commands) machine.handleLine(JSON.stringify(command));
-  await machine.settled();
+  await machine.idle();
   const refused = (ref: number, message: string): object => {
     return { event: 'error', code: 'BAD_COMMAND', message, ref };
   };
@@ -149,5 +149,5 @@ test("rejects commands about unknown messages, and changes to other members' mes
     ['send', { text: 'and then' }, 8],
     'quit',
   ]);
-  expect(machine.settled()).toBeNull();
+  expect(machine.idle()).toBeNull();
 });

@@ -56,7 +56,7 @@ export class JsonInterface implements HeadlessInterface {
     this.#queue.enqueue(() => this.#dispatch(line));
   }
 
-  settled(): Promise<void> | null {
+  idle(): Promise<void> | null {
     return this.#queue.idle();
   }
 

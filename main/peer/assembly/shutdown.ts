@@ -125,7 +125,7 @@ export class Shutdown {
   /** Waits until the user's messages are durable: an accepted message is never lost. */
   async #leaveVoterSet(): Promise<void> {
     const { core, outbox } = this.#deps;
-    await outbox.settled();
+    await outbox.drained();
     if (core.replica === null || this.#closing !== null) return;
     await new Promise<void>((resolve) => {
       this.#onLeft = resolve;
@@ -145,7 +145,7 @@ export class Shutdown {
       this.#closing = this.#close();
       lifecycle.enter('closing');
       outbox.refuseQueued(NOT_READY);
-      core.settleInbox();
+      core.reportQueuedMessages();
     }
     return this.#closing;
   }

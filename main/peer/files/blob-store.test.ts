@@ -31,7 +31,7 @@ test('a partial download retains its valid chunks across a restart', async () =>
   const here = join(folder, 'b');
   const reopen = async (): Promise<BlobStore> => {
     const opened = await BlobStore.open(here, () => [bytes.length + 1, bytes.length]);
-    await opened.settled();
+    await opened.idle();
     return opened;
   };
   let store = await reopen();

@@ -77,7 +77,7 @@ export class BlobStore {
   /**
    * Opens the folder. `sizesOf` returns the sizes that undeleted records claim for a digest; unreferenced blobs are
    * removed. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
-   * {@link settled}.
+   * {@link idle}.
    */
   static async open(
     folder: string,
@@ -110,7 +110,7 @@ export class BlobStore {
   }
 
   /** Resolves when all scans, writes and removals in progress have finished. */
-  async settled(): Promise<void> {
+  async idle(): Promise<void> {
     await Promise.all(this.#queues.values());
   }
 

@@ -347,12 +347,12 @@ export class Conversation {
     skipped,
     listNotices,
   }: ViewChange): void {
-    const settled = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
-    for (const id of settled) {
+    const finalized = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
+    for (const id of finalized) {
       this.#unprojected.delete(id);
       this.#pending.delete(id);
       this.#ordered = null;
-      this.unread.noteSettled(id);
+      this.unread.noteFinalized(id);
     }
     // A renderer that switches from a topic back to the all-topics view has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
@@ -368,14 +368,14 @@ export class Conversation {
     const update =
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.unread.newAfter };
-    this.#options.onRowsChanged({ ...update, settled, ...marks });
+    this.#options.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of listNotices) this.#options.onListNotice(notice);
     this.unread.recountSoon();
     this.#onRead();
   }
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */
-  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'settled'> {
+  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'finalized'> {
     const { isFresh, isShifted, places, rows, skipped, topic } = change;
     const before = isFresh ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];

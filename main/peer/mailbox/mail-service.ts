@@ -294,7 +294,7 @@ export class MailService {
   }
 
   async #flushLetters(): Promise<void> {
-    await this.#deps.outbox.settled();
+    await this.#deps.outbox.drained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await this.#deps.core.durable();
     this.#deps.core.drain();

@@ -59,18 +59,18 @@ export class TopicsTable {
       move.asAdmin ? null : keyBytes(move.author),
       move.topic,
     );
-    this.#settle(row.place);
+    this.#applyLastMove(row.place);
   }
 
   /** Deletes a filing or a move. Returns the place of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): Place | null {
     const place = this.#run.removeMove.get(id, author) as Place | undefined;
-    if (place !== undefined) this.#settle(place);
+    if (place !== undefined) this.#applyLastMove(place);
     return place ?? null;
   }
 
   /** Sets a row's topic to that of its last move. */
-  #settle(place: Place): void {
+  #applyLastMove(place: Place): void {
     const [before, now] = this.#run.topics.get(place) as [TopicId | null, TopicId | null];
     if (before === now) return;
     this.#run.setTopic.run(now, place);

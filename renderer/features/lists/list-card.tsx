@@ -34,7 +34,7 @@ export function ListCard(props: ListCardProps) {
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
-  const news = option && summarisePick(self, option, { list, settled: message.settled }).words;
+  const news = option && summarisePick(self, option, { list, finalList: message.finalList }).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
     const picked = await pick({ message: message.id, option: number, isOn: !by.includes(self) });
@@ -73,7 +73,7 @@ function OptionButton(
 ) {
   const { list, message, option, self } = props;
   const isFixed = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
-  const { isSoFar, words } = summarisePick(self, option, { list, settled: message.settled });
+  const { isSoFar, words } = summarisePick(self, option, { list, finalList: message.finalList });
   const isOn = option.by.includes(self);
   // The check mark already conveys this.
   const isPlain = !dependsOnOrder(list, option);
@@ -149,7 +149,7 @@ function Avatars({
 }
 
 /** The card's footer: the list's kind and further actions. */
-function Foot({ isTabbable, list, message: { author, id, content, settled } }: ListCardProps) {
+function Foot({ isTabbable, list, message: { author, id, content, finalList } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
@@ -172,7 +172,7 @@ function Foot({ isTabbable, list, message: { author, id, content, settled } }: L
         {!isOpen && ` · ${t.lists.closed}`}
         {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
       </span>
-      {list !== settled && isAtStake && (
+      {list !== finalList && isAtStake && (
         <span className="seats-so-far" title={t.lists.soFarHint}>
           {t.lists.resultSoFar}
         </span>

@@ -11,14 +11,14 @@ export interface PickSummary {
   readonly isSoFar: boolean;
 }
 
-/** `settled` is the list computed from final entries only; undefined while the list itself is pending. */
+/** `finalList` is the list computed from final entries only; undefined while the list itself is pending. */
 export function summarisePick(
   self: PersonKey,
   option: ListOption,
-  { list, settled }: { readonly list: List; readonly settled: List | undefined },
+  { list, finalList }: { readonly list: List; readonly finalList: List | undefined },
 ): PickSummary {
   const words = describePlace(self, list, option);
-  const final = settled?.options.find(({ number }) => number === option.number);
+  const final = finalList?.options.find(({ number }) => number === option.number);
   const isSoFar =
     words !== '' &&
     dependsOnOrder(list, option) &&

@@ -93,9 +93,9 @@ export function isPageComplete({ pages, places }: Conversation, page: number): b
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: Conversation,
-  { end, isShifted, rowGeneration, places, rows, seq, settled }: RowsChange,
+  { end, isShifted, rowGeneration, places, rows, seq, finalized }: RowsChange,
 ): Conversation {
-  const final = new Set(settled);
+  const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;

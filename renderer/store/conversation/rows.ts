@@ -35,7 +35,7 @@ export interface MessageRow {
   /** The current content. Referentially stable while unchanged, to avoid re-rendering. */
   readonly content: MessageRowContent;
   /** The list computed from final entries only; absent unless the message is a final list. */
-  readonly settled?: List | undefined;
+  readonly finalList?: List | undefined;
   readonly topic?: TopicId | undefined;
   readonly sentAt: number;
   /** Local arrival time, if that was long after the message was written. */
@@ -184,8 +184,8 @@ function shownAs(row: Row, stored: Row): MessageRow | SystemRow {
     case 'erased':
     case 'hidden':
     case 'unknown': {
-      const settled = stored.kind === 'text' ? stored.list : undefined;
-      return messageIn(row, { state: 'final', seq, protocol, ...(settled && { settled }) });
+      const finalList = stored.kind === 'text' ? stored.list : undefined;
+      return messageIn(row, { state: 'final', seq, protocol, ...(finalList && { finalList }) });
     }
     default:
       return { kind: 'system', id, seq, sentAt, protocol, about: row };
@@ -194,7 +194,7 @@ function shownAs(row: Row, stored: Row): MessageRow | SystemRow {
 
 function messageIn(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
-  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'settled'>,
+  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'finalList'>,
 ): MessageRow {
   const { arrivedAt, author, id, sentAt, topic } = content;
   return {

@@ -55,9 +55,9 @@ function mayGo(s: ReplicaState): boolean {
   if (canDecide && leavesNewcomersAlone(s)) return false;
   if (voters < VOTERS_KEPT) return nobodyStays(s);
   if (!canDecide) return true;
-  const isSettled = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
+  const isAllFinal = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
   // A leader stays until its successor is elected, because the election may need its promise.
-  return isSettled && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
+  return isAllFinal && voters === VOTERS_KEPT && (s.role.kind === 'following' || nobodyStays(s));
 }
 
 /**

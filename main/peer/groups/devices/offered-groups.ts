@@ -66,7 +66,7 @@ export class OfferedGroups {
     }
   }
 
-  /** Resolves with whether the offer is settled. */
+  /** Resolves with whether the offer needs no further attempt. */
   async #advance(
     offer: GroupOffer,
     link: Invitation,

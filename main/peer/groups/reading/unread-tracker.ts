@@ -110,7 +110,7 @@ export class UnreadTracker {
   }
 
   /** Call when a message has its final row, and is no longer pending. */
-  noteSettled(id: MessageId): void {
+  noteFinalized(id: MessageId): void {
     this.#mentions.delete(id);
     this.#alreadySeen.delete(id);
   }

@@ -62,7 +62,8 @@ export class Restorer {
     if (restoring === null) return;
     for (const running of all) {
       const step = restoring.groups[running.id];
-      if (step?.isDone === false) step.isDone = await this.#settle(running, step.invite, restoring);
+      if (step?.isDone === false)
+        step.isDone = await this.#tryFinishIn(running, step.invite, restoring);
     }
     const isOver = Math.abs(wallNow() - restoring.since) > RESTORING_MS;
     if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
@@ -99,7 +100,11 @@ export class Restorer {
   }
 
   /** Resolves with whether nothing is left to do in this group. */
-  async #settle(running: RunningGroup, cameWith: string, restoring: Restoring): Promise<boolean> {
+  async #tryFinishIn(
+    running: RunningGroup,
+    cameWith: string,
+    restoring: Restoring,
+  ): Promise<boolean> {
     const { group, id, peer, status } = running;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;

@@ -20,8 +20,8 @@ afterEach(() => {
 
 function describeEvent(event: RendererEvent): string {
   if (event.kind === 'rows-changed') {
-    const { places, rows, settled } = event.payload;
-    expect(settled).toEqual(rows.map(({ id }) => id));
+    const { places, rows, finalized } = event.payload;
+    expect(finalized).toEqual(rows.map(({ id }) => id));
     expect(places).toBe(rows.at(-1)?.place);
     return rows.map(({ place }) => place).join('+');
   }
@@ -36,8 +36,12 @@ function finalIn(group: string, ...places: number[]): RendererEvent {
   const rows = places.map((place) => ({ place, id: `m${place}` }) as Row);
   const last = places.at(-1) ?? 0;
   const view = { rowGeneration: 1, seq: last, places: last, end: null, rows };
-  const settled = rows.map(({ id }) => id);
-  return { kind: 'rows-changed', group, payload: { ...view, settled, skipped: null, missedTo: 0 } };
+  const finalized = rows.map(({ id }) => id);
+  return {
+    kind: 'rows-changed',
+    group,
+    payload: { ...view, finalized, skipped: null, missedTo: 0 },
+  };
 }
 
 function accepted(id: string): RendererEvent {

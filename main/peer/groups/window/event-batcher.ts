@@ -78,6 +78,6 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   // The first change's rows have moved to other positions.
   if (now.isShifted === true) return null;
   const rows = [...before.rows, ...now.rows];
-  const settled = [...before.settled, ...now.settled];
-  return { ...second, payload: { ...before, ...now, rows, settled } };
+  const finalized = [...before.finalized, ...now.finalized];
+  return { ...second, payload: { ...before, ...now, rows, finalized } };
 }

@@ -136,22 +136,22 @@ test.each([
   if (isOpen) open();
   add('a', 'b');
   told.length = 0;
-  const settled = own.settled();
-  expect(await isOver(settled)).toBe(false);
+  const drained = own.drained();
+  expect(await isOver(drained)).toBe(false);
   own.refuseAll(closing);
   expect(told).toEqual(['refused NOT_READY for a', 'refused NOT_READY for b']);
-  expect(await isOver(settled)).toBe(true);
+  expect(await isOver(drained)).toBe(true);
   open();
   expect(told).toHaveLength(2);
 });
 
-test('settled() resolves when the last message is durable, or at once if there is none', async () => {
-  expect(await isOver(own.settled())).toBe(true);
+test('drained() resolves when the last message is durable, or at once if there is none', async () => {
+  expect(await isOver(own.drained())).toBe(true);
   open();
   add('a', 'b');
-  const settled = own.settled();
+  const drained = own.drained();
   store('a');
-  expect(await isOver(settled)).toBe(false);
+  expect(await isOver(drained)).toBe(false);
   store('b');
-  expect(await isOver(settled)).toBe(true);
+  expect(await isOver(drained)).toBe(true);
 });

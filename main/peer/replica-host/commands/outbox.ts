@@ -44,7 +44,7 @@ export class Outbox {
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
   #write: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
-  #onSettled: (() => void)[] = [];
+  #onDrained: (() => void)[] = [];
 
   constructor(handlers: OutboxHandlers) {
     this.#handlers = handlers;
@@ -132,19 +132,19 @@ export class Outbox {
     const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
     if (request.isSilent !== true) this.#handlers.accepted(pending, request.correlationId);
     request.settle?.(ok(id));
-    if (this.unaccepted === 0) this.#settle();
+    if (this.unaccepted === 0) this.#notifyDrained();
   }
 
   /** Resolves once every request is accepted. */
-  async settled(): Promise<void> {
+  async drained(): Promise<void> {
     if (this.unaccepted === 0) return;
     await new Promise<void>((resolve) => {
-      this.#onSettled.push(resolve);
+      this.#onDrained.push(resolve);
     });
   }
 
-  #settle(): void {
-    for (const resolve of this.#onSettled.splice(0)) resolve();
+  #notifyDrained(): void {
+    for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 
   /** Refuses the requests that are not submitted yet. */
@@ -156,7 +156,7 @@ export class Outbox {
   refuseAll(error: PeerError): void {
     this.refuseQueued(error);
     for (const id of this.#submitted.keys()) this.refuse(id, error);
-    this.#settle();
+    this.#notifyDrained();
   }
 
   /** Refuses one submitted message, unless it is accepted already. */

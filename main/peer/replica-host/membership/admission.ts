@@ -50,7 +50,7 @@ const DECISION_MS = 2_000;
  * After this long with a quorum, milliseconds, all members have submitted their pending admissions. A connected peer that is
  * still missing from the roster then was never admitted.
  */
-const SETTLED_MS = 5_000;
+const CONFIRMATION_MS = 5_000;
 
 /**
  * Rate limit on admissions by one member; further peers are told to retry. Without it an unlimited invite could flood
@@ -140,7 +140,7 @@ export class AdmissionControl {
   /** Peers accepted without a quorum on an admission that this peer has not seen. */
   readonly #unconfirmed = new Set<PeerKey>();
   /** Since when this peer has had a quorum and been caught up; otherwise null. */
-  #settlingSince: number | null = null;
+  #upToDateSince: number | null = null;
 
   constructor(group: Group, deps: AdmissionDeps) {
     this.#group = group;
@@ -329,14 +329,14 @@ export class AdmissionControl {
   impostors(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
-      this.#settlingSince = null;
+      this.#upToDateSince = null;
       return [];
     }
-    this.#settlingSince ??= now;
-    if (now - this.#settlingSince < SETTLED_MS) return [];
+    this.#upToDateSince ??= now;
+    if (now - this.#upToDateSince < CONFIRMATION_MS) return [];
     const impostors = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
     this.#unconfirmed.clear();
-    this.#settlingSince = null;
+    this.#upToDateSince = null;
     return impostors;
   }
 

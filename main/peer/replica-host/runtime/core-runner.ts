@@ -190,7 +190,7 @@ export class CoreRunner {
   }
 
   /** After {@link stop}: reports each own message in the queue as dropped or accepted. */
-  settleInbox(): void {
+  reportQueuedMessages(): void {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) {
