@@ -128,7 +128,7 @@ export class RosterState {
     const payload = payloadOf(message.body);
     switch (payload.kind) {
       case 'invite':
-        return this.#recordInvite(message, payload);
+        return this.#applyInvite(message, payload);
       case 'admission':
         return this.#admit(payload, { message, seq, areSigned });
       case 'revocation':
@@ -162,7 +162,7 @@ export class RosterState {
     this.#admins = null;
   }
 
-  #recordInvite({ author, sentAt }: Message, made: MadeInvite): void {
+  #applyInvite({ author, sentAt }: Message, made: MadeInvite): void {
     const { device, key, nonce, signature, until, uses } = made;
     const known = this.invites.get(key);
     // No member can take over a device invite, or undo its revocation.

@@ -24,7 +24,7 @@ import { now } from '../mailbox/now.ts';
 import type { Doorbells, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { createDoorbells } from './doorbells.ts';
-import { RecordTracker, type RecordTrackerDeps } from './record-tracker.ts';
+import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
 import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-client.ts';
 
@@ -39,7 +39,7 @@ export interface PushSenderDeps extends Pick<
   SubscribersDeps,
   'group' | 'members' | 'readBy' | 'status'
 > {
-  readonly history: RecordTrackerDeps['history'];
+  readonly history: PushRecordTrackerDeps['history'];
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'isReadOnly' | 'timeouts'>;
   readonly log: Logger;
@@ -61,7 +61,7 @@ export class PushSender implements Ringing {
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
   readonly #wakeMailbox: () => void;
-  readonly #records: RecordTracker;
+  readonly #records: PushRecordTracker;
   readonly #subscribers: Subscribers;
   readonly #ringer: Ringer;
   readonly #client: WebPushClient | null;
@@ -77,7 +77,7 @@ export class PushSender implements Ringing {
     this.#mail = mail;
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, log);
-    this.#records = new RecordTracker(deps);
+    this.#records = new PushRecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
     this.doorbells = createDoorbells({
       ...deps,

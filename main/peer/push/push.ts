@@ -6,10 +6,10 @@ import { wallNow } from '../clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';
-import type { RecordPublisher, RecordPublisherDeps } from './record-publisher.ts';
+import type { PushRecordPublisher, PushRecordPublisherDeps } from './record-publisher.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
-export type PushDeps = RecordPublisherDeps &
+export type PushDeps = PushRecordPublisherDeps &
   Omit<PushSenderDeps, 'readBy' | 'startedAt'> & {
     readonly mailbox: Pick<Mailbox, 'setSubscription'>;
     readonly presence: PeerOptions['presence'];
@@ -19,7 +19,7 @@ export class Push {
   readonly #deps: PushDeps;
   readonly #readMarks = new Map<PeerKey, Seq>();
   readonly #startedAt = wallNow();
-  #publisher: Promise<RecordPublisher> | null = null;
+  #publisher: Promise<PushRecordPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
 
   constructor(deps: PushDeps) {
@@ -30,7 +30,7 @@ export class Push {
   async publish(subscription: Subscription | null): Promise<void> {
     this.#deps.mailbox.setSubscription(subscription);
     this.#publisher ??= import('./record-publisher.ts').then(
-      ({ RecordPublisher }) => new RecordPublisher(this.#deps),
+      ({ PushRecordPublisher }) => new PushRecordPublisher(this.#deps),
     );
     (await this.#publisher).want(subscription);
   }

@@ -20,21 +20,21 @@ import type { Outbox } from '../replica-host/commands/outbox.ts';
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;
 
-export interface RecordPublisherDeps extends MailRosterDeps {
+export interface PushRecordPublisherDeps extends MailRosterDeps {
   readonly identity: Identity;
   readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
   readonly outbox: Pick<Outbox, 'sendSilently'>;
   readonly transport: PushTransport | null;
 }
 
-export class RecordPublisher {
-  readonly #deps: RecordPublisherDeps;
+export class PushRecordPublisher {
+  readonly #deps: PushRecordPublisherDeps;
   readonly #roster: MailRoster;
   /** The encoded subscription to publish; null if there is none. */
   #wanted: Uint8Array | null = null;
   #isWriting = false;
 
-  constructor(deps: RecordPublisherDeps) {
+  constructor(deps: PushRecordPublisherDeps) {
     this.#deps = deps;
     this.#roster = new MailRoster(deps);
   }

@@ -1,13 +1,13 @@
 /** Which texts may ring when their deletions and hidings arrive with them, or before them. */
 import { expect, test } from 'vitest';
 import { answers, deletes, hides, says } from '../../../shared/view/testing/log-builder.ts';
-import { RecordTracker } from './record-tracker.ts';
+import { PushRecordTracker } from './record-tracker.ts';
 
 const [ADMIN, BEN, CLEO] = [1, 2, 3];
 
 /** Mia has written every message that is answered. */
 function tracker(isSigned = true) {
-  return new RecordTracker({
+  return new PushRecordTracker({
     group: { roster: { isMember: () => true }, personOf: (key) => key },
     history: { find: async () => ({ author: 'mia' }), hasEffect: () => isSigned },
   });

@@ -13,7 +13,7 @@ import type { GroupState } from '../replica-host/membership/group-state.ts';
 
 const RECORDS_MAX = 2_000;
 
-export interface RecordTrackerDeps {
+export interface PushRecordTrackerDeps {
   readonly group: Pick<GroupState, 'personOf' | 'roster'>;
   readonly history: Pick<History, 'find' | 'hasEffect'>;
 }
@@ -33,14 +33,14 @@ interface Facts {
   deleters?: readonly PersonKey[];
 }
 
-export class RecordTracker {
-  readonly #deps: RecordTrackerDeps;
+export class PushRecordTracker {
+  readonly #deps: PushRecordTrackerDeps;
   readonly #facts = new Map<MessageId, Facts>();
   /** The replies whose addressee is not looked up yet, with their targets. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
   #resolving: Promise<unknown> = Promise.resolve();
 
-  constructor(deps: RecordTrackerDeps) {
+  constructor(deps: PushRecordTrackerDeps) {
     this.#deps = deps;
   }
 

@@ -8,13 +8,13 @@ import { decodeSubscription, type Subscription } from '../../../shared/push/subs
 import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
 import type { MailRoster, MailRosterDeps } from '../mailbox/mail-roster.ts';
-import type { RecordTracker } from './record-tracker.ts';
+import type { PushRecordTracker } from './record-tracker.ts';
 
 export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members' | 'status'> {
   readonly mail: MailState;
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
-  readonly records: RecordTracker;
+  readonly records: PushRecordTracker;
   readonly roster: Pick<MailRoster, 'isForbiddenBrowser'>;
   readonly sealer: Pick<Sealer, 'open'>;
 }

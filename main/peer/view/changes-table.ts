@@ -54,7 +54,7 @@ const REACTIONS_PER_PERSON_MAX = 40;
  */
 const CHANGES_MAX = 2_000;
 
-type ChangeRecord = [
+type ChangeColumns = [
   author: Uint8Array,
   emoji: string | null,
   body: Uint8Array | null,
@@ -73,36 +73,36 @@ export class ChangesTable {
     { body, id, sentAt, seq }: Entry,
   ): void {
     const [message, author] = [idBytes(change.message), keyBytes(change.author)];
-    const record = [seq, idBytes(id), message, author, sentAt] as const;
+    const columns = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
       const [type, kept] = STORED[change.kind];
-      this.#run.rewrite.run(...record, type, bodyOf(body));
+      this.#run.rewrite.run(...columns, type, bodyOf(body));
       this.#run.forget.run(message, author, type, message, author, type, kept);
-    } else if (change.isOn) this.#run.react.run(...record, change.emoji, message, author, message);
+    } else if (change.isOn) this.#run.react.run(...columns, change.emoji, message, author, message);
     else this.#run.deleteReaction.run(message, author, change.emoji);
   }
 
   /** The effective changes of a message: its reactions, and its author's last edit, link preview and reduced picture. */
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
-    const records = this.#run.of.all(
+    const stored = this.#run.of.all(
       message,
       author,
       message,
       author,
       message,
       author,
-    ) as ChangeRecord[];
+    ) as ChangeColumns[];
     // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
-    records.sort((one, other) => one[3] - other[3]);
-    return records.flatMap((record) => changeOf(id, record) ?? []);
+    stored.sort((one, other) => one[3] - other[3]);
+    return stored.flatMap((columns) => changeOf(id, columns) ?? []);
   }
 
   /** The edit history of a message, oldest first. */
   versions(id: MessageId): readonly MessageVersion[] {
     const message = idBytes(id);
-    const records = this.#run.versions.all(message, message) as [number, Uint8Array][];
-    return records.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));
+    const stored = this.#run.versions.all(message, message) as [number, Uint8Array][];
+    return stored.map(([sentAt, body]) => ({ sentAt, text: textOf(body) }));
   }
 
   /** The id of the message that change `id` targets; null unless `author` made that change. */
@@ -119,7 +119,7 @@ export class ChangesTable {
   }
 }
 
-function changeOf(message: MessageId, [by, emoji, body]: ChangeRecord): MessageChange | null {
+function changeOf(message: MessageId, [by, emoji, body]: ChangeColumns): MessageChange | null {
   const author = readKey(by, 0);
   if (emoji !== null) return { kind: 'reaction', author, message, emoji, isOn: true };
   const payload = body === null ? null : payloadIn(body);

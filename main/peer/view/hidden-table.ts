@@ -20,7 +20,7 @@ export class HiddenTable {
     this.#run = prepare(db);
   }
 
-  /** Hides or unhides a message. If it is hidden twice, the first admin stays on record. */
+  /** Hides or unhides a message. If it is hidden twice, the first admin is kept. */
   note({ author, isHidden, message }: Extract<MessageChange, { readonly kind: 'hiding' }>): void {
     const id = idBytes(message);
     if (isHidden) {

@@ -147,9 +147,9 @@ export class RowWriter {
 
   /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
-    const record = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
-    if (record === undefined || record[3] > ERASED_ROW) return null;
-    const row = rowOf(record);
+    const stored = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
+    if (stored === undefined || stored[3] > ERASED_ROW) return null;
+    const row = rowOf(stored);
     this.#tables.topics.move(row, move, entry);
     return row.place;
   }
@@ -169,9 +169,9 @@ export class RowWriter {
 
   /** Erases a message with all its changes, or a single change, if it is by `author`. */
   #erase(id: Uint8Array, author: Uint8Array): Place | null {
-    const record = this.#run.find.get(id) as StoredRow | undefined;
-    if (record === undefined) return this.#eraseChange(id, author);
-    const [place, , , kind, by, , , , more] = record;
+    const stored = this.#run.find.get(id) as StoredRow | undefined;
+    if (stored === undefined) return this.#eraseChange(id, author);
+    const [place, , , kind, by, , , , more] = stored;
     if (kind >= ERASED_ROW || !author.every((byte, i) => byte === by[i])) return null;
     this.hasErased = true;
     this.#tables.search.beforeTextChange(id);

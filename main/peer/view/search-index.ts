@@ -47,7 +47,7 @@ export class SearchIndex {
   readonly #vocabulary: VocabularyTable;
   readonly #indexedUpTo: () => Place;
   /** The indexed version of each text that has changed since the last flush, by message id (hex). */
-  readonly #dirty = new Map<string, TextRecord | undefined>();
+  readonly #dirty = new Map<string, TextColumns | undefined>();
 
   /** `indexedUpTo` returns the last place that was passed to {@link addRows}. */
   constructor(db: SqlDatabase, indexedUpTo: () => Place) {
@@ -89,7 +89,7 @@ export class SearchIndex {
 
   /** Indexes the texts in this inclusive range of places. */
   addRows(from: Place, to: Place): void {
-    for (const row of this.#run.texts.all(from, to) as TextRecord[]) this.#addWords(row);
+    for (const row of this.#run.texts.all(from, to) as TextColumns[]) this.#addWords(row);
   }
 
   /** Must be called before a message's searchable text is changed or removed. */
@@ -97,7 +97,7 @@ export class SearchIndex {
     const name = hexOf(id);
     if (this.#dirty.has(name)) return;
     if (this.#dirty.size >= DIRTY_MAX) this.flush();
-    this.#dirty.set(name, this.#run.text.get(id) as TextRecord | undefined);
+    this.#dirty.set(name, this.#run.text.get(id) as TextColumns | undefined);
   }
 
   /**
@@ -107,7 +107,7 @@ export class SearchIndex {
   flush(): void {
     const { removeWords, text } = this.#run;
     for (const [name, before] of this.#dirty) {
-      const after = text.get(bytesOfHex(name)) as TextRecord | undefined;
+      const after = text.get(bytesOfHex(name)) as TextColumns | undefined;
       // Skips messages that are missing or not indexed yet. `before` is undefined for one that was hidden until now.
       const [place] = before ?? after ?? [Infinity];
       if (place > this.#indexedUpTo()) continue;
@@ -120,8 +120,8 @@ export class SearchIndex {
   }
 
   /** Returns the normalised text. */
-  #addWords(record: TextRecord): string {
-    const row = wordsToIndex(record);
+  #addWords(columns: TextColumns): string {
+    const row = wordsToIndex(columns);
     const [, words] = row;
     this.#run.addWords.run(row);
     this.#vocabulary.add(words);
@@ -141,7 +141,7 @@ export class SearchIndex {
 }
 
 /** A text row with its author's latest changes. */
-type TextRecord = [
+type TextColumns = [
   place: Place,
   authorNumber: number,
   body: Uint8Array,
@@ -151,8 +151,8 @@ type TextRecord = [
 ];
 
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
-function wordsToIndex(record: TextRecord): [Place, string, string, string] {
-  const [place, author, body, edit, linkPreviewBody, labels] = record;
+function wordsToIndex(columns: TextColumns): [Place, string, string, string] {
+  const [place, author, body, edit, linkPreviewBody, labels] = columns;
   const [things, linkPreview] = [
     attachmentsInBody(body),
     linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody),
@@ -174,7 +174,7 @@ function dayOf(time: number): number {
   return Math.floor(time / DAY_MS);
 }
 
-/** Selects `TextRecord`s. */
+/** Selects `TextColumns`. */
 const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = 0`;
 
 /** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */

@@ -1,4 +1,4 @@
-/** Converts between a `Row` and its record in the `rows` table. */
+/** Converts between a `Row` and its columns in the `rows` table. */
 import { runtime } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
 import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
@@ -90,7 +90,7 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
   'topic',
 ]);
 
-/** The record of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
+/** The columns of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
 export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): StoredRow {
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
@@ -112,8 +112,8 @@ function jsonOf(fields: object): string | null {
   return Object.keys(fields).length === 0 ? null : JSON.stringify(fields);
 }
 
-export function rowOf(record: StoredRow): Row {
-  const [place, seq, id, kind, author, sentAt, body, , more, topic] = record;
+export function rowOf(stored: StoredRow): Row {
+  const [place, seq, id, kind, author, sentAt, body, , more, topic] = stored;
   const base = {
     place,
     seq,

@@ -9,7 +9,7 @@ import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
-export type UnreadRecord = [place: Place, refers: 0 | 1];
+export type UnreadColumns = [place: Place, refers: 0 | 1];
 
 export class UnreadRows {
   readonly #run: ReturnType<typeof prepare>;
@@ -28,7 +28,7 @@ export class UnreadRows {
   find(
     { after, sentElsewhere, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
     limit = UNREAD_MAX,
-  ): readonly UnreadRecord[] {
+  ): readonly UnreadColumns[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
@@ -40,7 +40,7 @@ export class UnreadRows {
     };
     if (topic === undefined) {
       const topics = { readIn: JSON.stringify(readIn), muted: JSON.stringify(muted) };
-      return this.#run.inAll.all({ ...common, ...topics }) as UnreadRecord[];
+      return this.#run.inAll.all({ ...common, ...topics }) as UnreadColumns[];
     }
     const readTo = Math.max(after, readIn[topic] ?? 0);
     return this.#run.inTopic.all({
@@ -48,7 +48,7 @@ export class UnreadRows {
       topic,
       readTo,
       next: this.#placeOf(readTo + 1),
-    }) as UnreadRecord[];
+    }) as UnreadColumns[];
   }
 }
 

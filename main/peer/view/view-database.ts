@@ -213,7 +213,7 @@ export class ViewDatabase {
   /** Up to `limit` rows from a place on. */
   rows(from: Place, limit: number): Row[] {
     const found = this.#run.read.all(from, from + limit - 1) as StoredRow[];
-    return found.map((record) => this.#read(record));
+    return found.map((stored) => this.#read(stored));
   }
 
   /** The place of the first row at or after this seq; one past the last row if there is none. */
@@ -230,8 +230,8 @@ export class ViewDatabase {
 
   /** The newest chat message; null if there is none. */
   newest(): Row | null {
-    const record = this.#run.newest.get() as StoredRow | undefined;
-    return record === undefined ? null : this.#read(record);
+    const stored = this.#run.newest.get() as StoredRow | undefined;
+    return stored === undefined ? null : this.#read(stored);
   }
 
   /** Counts the messages by others strictly between two places. */
@@ -272,7 +272,7 @@ export class ViewDatabase {
   rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
     const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
     const found = this.#run.readAt.all(places) as StoredRow[];
-    return found.map((record, i) => ({ ...this.#read(record), place: from + i, protocol: null }));
+    return found.map((stored, i) => ({ ...this.#read(stored), place: from + i, protocol: null }));
   }
 
   /** The number of a topic's rows before a place; by default, all of them. */
@@ -299,9 +299,9 @@ export class ViewDatabase {
   /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
   listNotificationsFor(self: PersonKey, places: readonly Place[], since: Seq): ListNotice[] {
     return places.flatMap((place) => {
-      const record = this.#run.list.get(place) as StoredRow | undefined;
-      if (record === undefined) return [];
-      const [before, now] = [this.#read(record, since), this.#read(record)];
+      const stored = this.#run.list.get(place) as StoredRow | undefined;
+      if (stored === undefined) return [];
+      const [before, now] = [this.#read(stored, since), this.#read(stored)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
       const event = listNotificationFor(self, now.author, { before: before.list, now: now.list });
       return event === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, event }];
@@ -311,8 +311,8 @@ export class ViewDatabase {
   /** Rows of messages by their ids; nothing for those that are not final. */
   find(ids: readonly MessageId[]): Row[] {
     return ids.flatMap((id) => {
-      const record = this.#run.find.get(idBytes(id)) as StoredRow | undefined;
-      return record === undefined ? [] : [this.#read(record)];
+      const stored = this.#run.find.get(idBytes(id)) as StoredRow | undefined;
+      return stored === undefined ? [] : [this.#read(stored)];
     });
   }
 
@@ -344,8 +344,8 @@ export class ViewDatabase {
       (id) => this.#writer.placeOfMessage(idBytes(id)) ?? [],
     );
     const found = this.#search.find(wanted, { people, topics, hidden, before, limit });
-    const hits = found.map((record) => {
-      const row = this.#read(record);
+    const hits = found.map((stored) => {
+      const row = this.#read(stored);
       return {
         row,
         marks:
@@ -368,18 +368,18 @@ export class ViewDatabase {
   }
 
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
-  #read(record: StoredRow, upTo = this.seq): Row {
-    const row = this.#readSigned(record);
-    if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(record[2]) ?? '' };
+  #read(stored: StoredRow, upTo = this.seq): Row {
+    const row = this.#readSigned(stored);
+    if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
-    const changes = this.#changes.of(row.id, record[4]);
+    const changes = this.#changes.of(row.id, stored[4]);
     return rowAfter(row, row.list ? [...changes, ...this.#lists.of(row, upTo)] : changes);
   }
 
   /** Verifies a text's signature, unless that has been done. */
-  #readSigned(record: StoredRow): Row {
-    const row = rowOf(record);
-    const [place, , , , , , , known] = record;
+  #readSigned(stored: StoredRow): Row {
+    const row = rowOf(stored);
+    const [place, , , , , , , known] = stored;
     if (row.kind !== 'text') return row;
     if (known === null) this.#begin();
     const isSigned = known === null ? this.#proofs.verify(place, place) : known === 1;

@@ -1,5 +1,5 @@
 /**
- * A log store that also keeps the membership (membership-record.ts) in IndexedDB, and restores it into an empty log. That
+ * A log store that also keeps the membership (membership-tracker.ts) in IndexedDB, and restores it into an empty log. That
  * is all that survives where the log is in memory; on OPFS it keeps the key outside the pool of database files.
  *
  * A write reaches the log only after the membership is on disk, so nothing is acknowledged before.
@@ -14,7 +14,7 @@ import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
-import { type StoredMembership, MembershipRecord, restoringOps } from './membership-record.ts';
+import { type StoredMembership, MembershipTracker, restoringOps } from './membership-tracker.ts';
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
@@ -27,8 +27,8 @@ export function keepingMembership(
     const file = new MembershipFile(tree, `${options.folder}/membership`);
     const opened = await openRestored(openLog, options, file.read());
     if (!opened.ok) return opened;
-    const record = new MembershipRecord(opened.value.stored, retention === 'membership');
-    return ok(guarded(opened.value, record, file, options.handlers));
+    const tracker = new MembershipTracker(opened.value.stored, retention === 'membership');
+    return ok(guarded(opened.value, tracker, file, options.handlers));
   };
 }
 
@@ -85,7 +85,7 @@ async function openRestored(
 
 function guarded(
   log: LogStore,
-  record: MembershipRecord,
+  tracker: MembershipTracker,
   file: MembershipFile,
   handlers: StoreHandlers,
 ): LogStore {
@@ -99,7 +99,7 @@ function guarded(
     isSaving = true;
     while (waiting.length > 0) {
       const calls = waiting.splice(0);
-      if (record.hasChanged && !hasFailed) await file.write(record.take()).catch(fail);
+      if (tracker.hasChanged && !hasFailed) await file.write(tracker.takeSnapshot()).catch(fail);
       for (const call of calls) call();
     }
     isSaving = false;
@@ -124,20 +124,20 @@ function guarded(
   return {
     stored: log.stored,
     saveMetadata(metadata) {
-      record.setMetadata(metadata);
+      tracker.setMetadata(metadata);
       return inTurn(() => log.saveMetadata(metadata));
     },
     saveGroup(group, first) {
-      record.setGroup(group);
+      tracker.setGroup(group);
       return inTurn(() => log.saveGroup(group, first));
     },
     saveFork(group, keep, ops) {
-      record.setGroup(group);
-      record.apply(ops);
+      tracker.setGroup(group);
+      tracker.apply(ops);
       return inTurn(() => log.saveFork(group, keep, ops));
     },
     write(write) {
-      record.apply(write.ops);
+      tracker.apply(write.ops);
       void inTurn(() => log.write(write));
     },
     erase: (deletion) => void inTurn(() => log.erase(deletion)),

@@ -539,7 +539,7 @@ function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestStat
   return hasUsableRelay(mailbox) ? 'posting' : null;
 }
 
-/** Initial values in the record of a new group. */
+/** The initial settings of a new group. */
 const NEW_GROUP_SETTINGS = {
   title: '',
   readTo: null,

@@ -31,7 +31,7 @@ export class Learners {
   /** Call it whenever the roster or the records about learners may have changed. */
   enforce(): void {
     this.#reportToReplica();
-    this.#recordSelf();
+    this.#correctOwnRecord();
     const { group, members, network } = this.#deps;
     for (const [id, key] of members.connected) {
       const refusal = members.hasAnnouncedLearner(key) ? group.refusalForLearner(key) : null;
@@ -52,7 +52,7 @@ export class Learners {
    * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after admission by an older or
    * dishonest app.
    */
-  #recordSelf(): void {
+  #correctOwnRecord(): void {
     const { group, isLearner, network, outbox } = this.#deps;
     if (this.#hasRecordedSelf || group.roster?.isMember(group.self) !== true) return;
     const { member } = network;

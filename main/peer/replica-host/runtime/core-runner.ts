@@ -129,7 +129,7 @@ export class CoreRunner {
     this.#inbox = [];
     for (const input of inbox) replica.step(now, input);
     const ready = replica.takeReady();
-    if (this.#tracer !== null) this.#tracer.record(inbox, ready);
+    if (this.#tracer !== null) this.#tracer.trace(inbox, ready);
     this.#persist(ready);
     this.#handlers.send(ready);
     for (const read of ready.reads) void this.#read(read);

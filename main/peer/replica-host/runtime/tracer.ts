@@ -81,7 +81,7 @@ export class Tracer {
   }
 
   /** Traces one turn of the replica. */
-  record(inputs: readonly Input[], ready: Ready): void {
+  trace(inputs: readonly Input[], ready: Ready): void {
     const now = { at: monotonicNow(), peer: this.#watched.self().id };
     const events = traceTurn(now, { inputs, ready }, readText);
     const known = ready.status === null ? [] : this.#memberList(ready.status, now);

@@ -39,7 +39,7 @@ interface OwnMessage {
 }
 
 /** Follows a log store's writes. */
-export class MembershipRecord {
+export class MembershipTracker {
   /** The membership has changed since the last call of `take`. */
   hasChanged = false;
   #metadata: FolderMetadata | null = null;
@@ -84,7 +84,7 @@ export class MembershipRecord {
     for (const op of ops) this.#apply(op);
   }
 
-  take(): StoredMembership {
+  takeSnapshot(): StoredMembership {
     this.hasChanged = false;
     return {
       metadata: this.#metadata,
