@@ -25,7 +25,7 @@ export class ExportEntrySplitter {
   #isInString = false;
   #isEscaped = false;
   /** What precedes the next character: part of a number or literal, whitespace after one, or anything else. */
-  #before: 'word' | 'gap' | 'other' = 'other';
+  #before: 'word' | 'space' | 'other' = 'other';
 
   constructor(onLine: (line: string) => void) {
     this.#onLine = onLine;
@@ -44,7 +44,7 @@ export class ExportEntrySplitter {
       } else if (SPACES.has(code)) {
         keep(at);
         from = at + 1;
-        if (this.#before === 'word') this.#before = 'gap';
+        if (this.#before === 'word') this.#before = 'space';
       } else if (code === COMMA && this.#depth === LIST) {
         keep(at + 1);
         this.#emitLine();
@@ -65,7 +65,7 @@ export class ExportEntrySplitter {
         this.#isInString = code === QUOTE;
         this.#before = 'other';
       } else {
-        if (this.#before === 'gap') {
+        if (this.#before === 'space') {
           // Without the space between them, two numbers would become one.
           keep(at);
           this.#line += ' ';

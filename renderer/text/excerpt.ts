@@ -38,6 +38,6 @@ export function excerptOf(
 
 function beginning(text: string, mark: number): number {
   if (mark <= BEFORE) return 0;
-  const gap = text.slice(mark - BEFORE, mark).search(/\s/u);
-  return gap === -1 ? mark : mark - BEFORE + gap + 1;
+  const space = text.slice(mark - BEFORE, mark).search(/\s/u);
+  return space === -1 ? mark : mark - BEFORE + space + 1;
 }

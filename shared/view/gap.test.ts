@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeReaction } from '../record/contents.ts';
 import { REACTION } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
-import { explainGap } from './gap.ts';
+import { explainSeqGap } from './gap.ts';
 
 const message = '01900000-0000-7000-8000-000000000009';
 const reaction = {
@@ -12,7 +12,7 @@ const reaction = {
 
 test('a gap lists its causes in order, and counts the entries beyond those given as other', () => {
   const entries = [{ kind: 'leader' }, reaction, { kind: 'voters' }, reaction];
-  expect(explainGap(entries, 10)).toEqual([
+  expect(explainSeqGap(entries, 10)).toEqual([
     { cause: 'election', times: 1 },
     { cause: 'reaction', times: 2 },
     { cause: 'voters', times: 1 },

@@ -6,7 +6,7 @@ import type { Entry } from '../protocol/types.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
 
 /** Entries that are read to explain one gap. The rest of a longer gap counts as `other`. */
-export const GAP_READ_MAX = 200;
+export const SEQ_GAP_READ_MAX = 200;
 
 const CAUSES = {
   text: 'message',
@@ -47,15 +47,15 @@ const CAUSES = {
   browsers: 'other',
 } as const satisfies Record<Payload['kind'], string>;
 
-export type GapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
+export type SeqGapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
 
 /** The number of entries per cause, in order of first occurrence. */
-export type Gap = readonly { readonly cause: GapCause; readonly times: number }[];
+export type Gap = readonly { readonly cause: SeqGapCause; readonly times: number }[];
 
 /** Explains a gap of `length` entries, of which `entries` were read. */
-export function explainGap(entries: readonly Entry[], length: number): Gap {
-  const counts = new Map<GapCause, number>();
-  const add = (cause: GapCause, times: number): void => {
+export function explainSeqGap(entries: readonly Entry[], length: number): Gap {
+  const counts = new Map<SeqGapCause, number>();
+  const add = (cause: SeqGapCause, times: number): void => {
     counts.set(cause, (counts.get(cause) ?? 0) + times);
   };
   for (const entry of entries) add(causeOf(entry), 1);
@@ -63,7 +63,7 @@ export function explainGap(entries: readonly Entry[], length: number): Gap {
   return [...counts].map(([cause, times]) => ({ cause, times }));
 }
 
-function causeOf({ body, kind }: Entry): GapCause {
+function causeOf({ body, kind }: Entry): SeqGapCause {
   if (kind === 'message') return CAUSES[payloadOf(body).kind];
   return kind === 'leader' ? 'election' : 'voters';
 }

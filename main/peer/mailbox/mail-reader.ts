@@ -97,7 +97,7 @@ export class MailReader {
     this.#deps.state.machine.group = this.#deps.roster.view;
     for (const one of kept) this.#noteLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
-    await this.#noteGaps(letters, fresh);
+    await this.#requestRefillIfNeeded(letters, fresh);
   }
 
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
@@ -285,7 +285,10 @@ export class MailReader {
    * Asks for a refill if a new record or run could not be attached to the log. Letters with nothing new cause no request, so requests
    * and refills can't loop.
    */
-  async #noteGaps(letters: readonly Letter[], fresh: ReadonlySet<MessageId>): Promise<void> {
+  async #requestRefillIfNeeded(
+    letters: readonly Letter[],
+    fresh: ReadonlySet<MessageId>,
+  ): Promise<void> {
     const { core, state, store } = this.#deps;
     const open = [...fresh].filter((id) => core.replica?.pendingMessage(id) === undefined);
     const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;

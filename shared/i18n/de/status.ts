@@ -1,11 +1,11 @@
 /** The German translation of en/status.ts. */
-import type { GapCause } from '../../view/gap.ts';
+import type { SeqGapCause } from '../../view/gap.ts';
 import type { status as texts } from '../en/status.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, plural } = grammarOf('de');
 
-const CAUSES: Readonly<Record<GapCause, readonly [one: string, other: string]>> = {
+const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]>> = {
   message: ['Nachricht in einem anderen Thema', 'Nachrichten in anderen Themen'],
   reaction: ['Reaktion', 'Reaktionen'],
   edit: ['Bearbeitung', 'Bearbeitungen'],
@@ -36,7 +36,7 @@ export const status = {
   },
 
   gap: {
-    cause: (cause: GapCause, times: number) =>
+    cause: (cause: SeqGapCause, times: number) =>
       `${count(times)} ${plural(times, { one: CAUSES[cause][0], other: CAUSES[cause][1] })}`,
     explained: (from: number, to: number, causes: readonly string[]) =>
       `${from === to ? `#${from} ging` : `#${from} bis #${to} gingen`} an ${and(causes)}.`,

@@ -1,10 +1,10 @@
 /** Texts of the status panel, and of gaps in the numbers. */
-import type { GapCause } from '../../view/gap.ts';
+import type { SeqGapCause } from '../../view/gap.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, plural } = grammarOf('en-GB');
 
-const CAUSES: Readonly<Record<GapCause, readonly [one: string, other: string]>> = {
+const CAUSES: Readonly<Record<SeqGapCause, readonly [one: string, other: string]>> = {
   message: ['message in another topic', 'messages in other topics'],
   reaction: ['reaction', 'reactions'],
   edit: ['edit', 'edits'],
@@ -38,7 +38,7 @@ export const status = {
   },
 
   gap: {
-    cause: (cause: GapCause, times: number) =>
+    cause: (cause: SeqGapCause, times: number) =>
       `${count(times)} ${plural(times, { one: CAUSES[cause][0], other: CAUSES[cause][1] })}`,
     explained: (from: number, to: number, causes: readonly string[]) =>
       `${from === to ? `#${from}` : `#${from} to #${to}`} went to ${and(causes)}.`,

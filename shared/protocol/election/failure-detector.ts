@@ -4,12 +4,12 @@
  * Instead of a fixed timeout, phi measures how unlikely the current silence is, given the peer's past heartbeat
  * intervals: at phi = 8 a healthy peer is silent for that long about once in 10^8 times. A floor of a few intervals
  * tolerates one late heartbeat, and each false suspicion widens the timeout for that peer, up to a cap and for some
- * minutes. Any received bytes prove liveness, but only heartbeats are interval samples. A gap that led to a suspicion
- * is not sampled unless such gaps recur. The caller supplies the time.
+ * minutes. Any received bytes prove liveness, but only heartbeats are interval samples. A silence that led to a suspicion
+ * is not sampled unless such silences recur. The caller supplies the time.
  */
 import { type ProtocolConfig, maxHeartbeatIntervalMs } from '../config.ts';
 
-/** Heartbeat gaps remembered per peer: half a minute at the default rate. */
+/** Heartbeat intervals remembered per peer: half a minute at the default rate. */
 const SAMPLES_MAX = 120;
 
 export class FailureDetector {
@@ -17,7 +17,7 @@ export class FailureDetector {
   #lastLifeAt: number;
   #lastHeartbeatAt: number | null = null;
   #intervalMs: number;
-  readonly #gaps: number[] = [];
+  readonly #samples: number[] = [];
   #sum = 0;
   #sumOfSquares = 0;
   #next = 0;
@@ -34,16 +34,16 @@ export class FailureDetector {
   onLife(now: number): void {
     const { heartbeatMs, floorIntervals } = this.#config;
     const long = now - this.#lastLifeAt >= heartbeatMs * floorIntervals;
-    // Discard only the first such gap. Recurring gaps are this peer's normal timing.
+    // Discard only the first such silence. Recurring silences are this peer's normal timing.
     const isFirst = now - this.#widenedAt >= this.#config.widenedForMs;
     if (long && isFirst && this.isSuspect(now)) this.#lastHeartbeatAt = null;
     this.#lastLifeAt = now;
   }
 
-  /** Records a heartbeat: samples the gap, and notes the interval that the peer announces. */
+  /** Records a heartbeat: samples the time since the last one, and notes the interval that the peer announces. */
   onHeartbeat(now: number, intervalMs: number): void {
     this.onLife(now);
-    if (this.#lastHeartbeatAt !== null) this.#addGap(now - this.#lastHeartbeatAt);
+    if (this.#lastHeartbeatAt !== null) this.#addSample(now - this.#lastHeartbeatAt);
     this.#lastHeartbeatAt = now;
     const { heartbeatMs } = this.#config;
     this.#intervalMs = Math.min(
@@ -79,27 +79,27 @@ export class FailureDetector {
   /** When a peer that stays silent can be suspected at the earliest. */
   floorEndsAt(now: number): number {
     const { floorIntervals } = this.#config;
-    // A false suspicion both widens the floor and, through its long gap, raises the expected interval. Use the greater
+    // A false suspicion both widens the floor and, through its long silence, raises the expected interval. Use the greater
     // of the two, not their sum.
     const widened = this.#intervalMs * floorIntervals + this.#padding(now);
-    return this.#lastLifeAt + Math.max(this.#expectedGap * floorIntervals, widened);
+    return this.#lastLifeAt + Math.max(this.#expectedInterval * floorIntervals, widened);
   }
 
   /** Suspicion level; 0 while the silence is shorter than the floor. */
   phi(now: number): number {
     if (now < this.floorEndsAt(now)) return 0;
     const { heartbeatMs } = this.#config;
-    const count = this.#gaps.length;
+    const count = this.#samples.length;
     const mean = count === 0 ? 0 : this.#sum / count;
     const variance = count < 2 ? 0 : Math.max(0, this.#sumOfSquares / count - mean * mean);
     const deviation = Math.max(Math.sqrt(variance), heartbeatMs / 4);
     const silence = now - this.#lastLifeAt;
-    return phiOf((silence - this.#expectedGap) / Math.min(deviation, heartbeatMs));
+    return phiOf((silence - this.#expectedInterval) / Math.min(deviation, heartbeatMs));
   }
 
   /** The announced interval plus the mean lateness of the heartbeats. */
-  get #expectedGap(): number {
-    const count = this.#gaps.length;
+  get #expectedInterval(): number {
+    const count = this.#samples.length;
     const late = count === 0 ? 0 : this.#sum / count - this.#config.heartbeatMs;
     return this.#intervalMs + Math.max(0, late);
   }
@@ -109,17 +109,17 @@ export class FailureDetector {
   }
 
   /** Samples are normalised to the shortest heartbeat interval. */
-  #addGap(gap: number): void {
+  #addSample(elapsedMs: number): void {
     const { heartbeatMs, quietFactor } = this.#config;
-    const asFast = Math.max(0, gap - (this.#intervalMs - heartbeatMs));
-    // Clamp outliers, so that one gap just short of a suspicion does not dominate the samples.
-    const sample = Math.min(asFast, heartbeatMs * quietFactor * 2);
-    const old = this.#gaps[this.#next];
+    const normalised = Math.max(0, elapsedMs - (this.#intervalMs - heartbeatMs));
+    // Clamp outliers, so that one silence just short of a suspicion does not dominate the samples.
+    const sample = Math.min(normalised, heartbeatMs * quietFactor * 2);
+    const old = this.#samples[this.#next];
     if (old !== undefined) {
       this.#sum -= old;
       this.#sumOfSquares -= old * old;
     }
-    this.#gaps[this.#next] = sample;
+    this.#samples[this.#next] = sample;
     this.#sum += sample;
     this.#sumOfSquares += sample * sample;
     this.#next = (this.#next + 1) % SAMPLES_MAX;

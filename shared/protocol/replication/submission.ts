@@ -344,7 +344,7 @@ export function onTentative(s: ReplicaState, from: PeerId, tentative: Tentative)
 }
 
 /** Whether a message is a duplicate, can be ordered now, lacks its predecessor, or needs a disk lookup. */
-type Orderability = 'ordered' | 'fits' | 'gap' | 'unknown';
+type Orderability = 'ordered' | 'fits' | 'lacks-predecessor' | 'unknown';
 
 /**
  * Classifies a message from memory alone. Fast path: if `after` is the author's last message in the log, the message
@@ -358,7 +358,7 @@ function orderabilityOf(s: ReplicaState, message: Message): Orderability {
   if (after === log.headOf(author) || (after !== null && log.has(after))) return 'fits';
   if (after !== null && precedes(s, after)) return 'fits';
   if (log.first !== 1) return 'unknown';
-  return after === null ? 'fits' : 'gap';
+  return after === null ? 'fits' : 'lacks-predecessor';
 }
 
 /**
@@ -382,7 +382,7 @@ export function orderSubmissions(s: ReplicaState, submissions: readonly Submissi
         orderByRole(s, sub);
         work.push(...release(s, sub.message.id));
         break;
-      case 'gap':
+      case 'lacks-predecessor':
         waitForPredecessor(s, sub);
         break;
       case 'unknown':

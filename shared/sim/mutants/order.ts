@@ -32,7 +32,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/submission.ts',
-        find: "return after === null ? 'fits' : 'gap';",
+        find: "return after === null ? 'fits' : 'lacks-predecessor';",
         replace: "return 'fits';",
       },
       {

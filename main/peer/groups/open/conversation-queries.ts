@@ -6,7 +6,7 @@ import { displayNamesOf, windowNamesOf } from '../../../../shared/names.ts';
 import type { Attachment } from '../../../../shared/record/attachment.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../../shared/view/changes.ts';
-import { explainGap, GAP_READ_MAX } from '../../../../shared/view/gap.ts';
+import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../../shared/view/gap.ts';
 import { pictureReadersOf } from '../../group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../../view/export-source.ts';
 import type { Conversation } from '../conversation.ts';
@@ -56,7 +56,7 @@ export class ConversationQueries implements QueryHandlers {
   async getGap({ from, to }: GroupArgs<'getGap'>): Promise<Answer<'getGap'>> {
     const length = Math.max(0, to - from + 1);
     const { history } = await this.#options.peer.whenRunning();
-    return explainGap(await history.entries(from, Math.min(length, GAP_READ_MAX)), length);
+    return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
   }
 
   search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {

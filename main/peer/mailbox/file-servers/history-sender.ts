@@ -28,8 +28,8 @@ import { JobPool } from './job-pool.ts';
 import type { PartSpool } from './part-spool.ts';
 import { BLOB_KEY_BYTES, sealPart } from './sealed-blob.ts';
 
-/** A gap of up to this many entries is left to letters. */
-const GAP_ENTRIES_MAX = 200;
+/** A device that lags by up to this many entries catches up from letters. */
+const LAG_ENTRIES_MAX = 200;
 /** The least time between two histories from this peer for one device. Any member can claim to lack everything. */
 const PAUSE_MS = 6 * HOUR_MS;
 /** The least time between two letters that are posted only for their checkpoint. */
@@ -70,7 +70,7 @@ export class HistorySender {
   /** Notes from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = deviceIn(this.#deps.state.data.blobs, sender.key);
-    const isFar = this.#commit - receipt.commit > GAP_ENTRIES_MAX;
+    const isFar = this.#commit - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
@@ -140,7 +140,7 @@ export class HistorySender {
       .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
       .map(({ member }) => member.key);
-    const isStale = this.#commit - seq > GAP_ENTRIES_MAX;
+    const isStale = this.#commit - seq > LAG_ENTRIES_MAX;
     if (!phones.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
       return this.#deps.wakeWithin(CHECKPOINT_MS);
