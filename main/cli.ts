@@ -114,7 +114,7 @@ function controlHandlersOf(
 ): Parameters<typeof serveControlSocket>[1] {
   return {
     status: () => peer.status(),
-    invite: () => inviteForOne(peer, pages?.url ?? null),
+    invite: () => makeSingleUseLink(peer, pages?.url ?? null),
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
       (await Promise.all([peer.mailbox.probe(), peer.mailbox.probeFileServers()])).flat(),
@@ -154,7 +154,7 @@ function withoutConversation(print: (line: string) => void): (line: string) => v
  * A single-use invite link that is valid for a day, prefixed with the web client's URL (`page`) if there is one. Null while the peer
  * cannot create one.
  */
-async function inviteForOne(peer: Peer, page: string | null): Promise<string | null> {
+async function makeSingleUseLink(peer: Peer, page: string | null): Promise<string | null> {
   const made = await peer.membership.makeInvite({ uses: 1, until: Date.now() + DAY_MS });
   const link = made.ok ? made.value.link : null;
   return link === null || page === null ? link : `${page}#${link}`;

@@ -306,7 +306,8 @@ function openGroups(
     log,
     isWanted: () => store.settings().nearby,
     startsLate: hasFirewallPrompt(),
-    inviteTo: async (group) => (await manager.get(group)?.open?.invites.inviteForOne()) ?? null,
+    inviteTo: async (group) =>
+      (await manager.get(group)?.open?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>
       notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.startScreen.enterAs(link, name),

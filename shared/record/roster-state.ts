@@ -271,7 +271,7 @@ export class RosterState {
   }
 
   /** Whether the invite's maker is still entitled to admit: it is a member, or has recorded the invite for recovery. */
-  isBacked({ device, key, maker }: Invite): boolean {
+  isMakerEntitled({ device, key, maker }: Invite): boolean {
     if (this.isMember(maker)) return true;
     const known = this.invites.get(key);
     const isRecorded = known?.maker === maker && isRecordedRecovery(known);
@@ -285,7 +285,7 @@ export class RosterState {
     if (!this.admittedDevices.has(invite.maker)) return 'unknown';
     if (!this.hasPersonOf(invite.maker)) return 'inviter-removed';
     const known = this.invites.get(invite.key);
-    if (known?.isRevoked === true || !this.isBacked(invite)) return 'revoked';
+    if (known?.isRevoked === true || !this.isMakerEntitled(invite)) return 'revoked';
     if (this.isDirect && this.direct === null && invite.device === undefined) return 'unknown';
     if (this.direct !== null && invite.device === undefined) {
       if (invite.key !== this.direct.invite) return 'invalid';

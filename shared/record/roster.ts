@@ -299,8 +299,8 @@ export class Roster {
   }
 
   /** Whether the invite's maker is still entitled to admit peers with it. */
-  isBacked(invite: Invite): boolean {
-    return this.#current.isBacked(invite);
+  isMakerEntitled(invite: Invite): boolean {
+    return this.#current.isMakerEntitled(invite);
   }
 
   /** True if a final message has removed or retired this device. */
@@ -356,7 +356,7 @@ export class Roster {
    * admins and by the admissions that linked their devices, so that any peer can verify them starting from the founder.
    * Empty if the invite is not revoked and its maker is not removed.
    */
-  recordsAgainst({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
+  revocationEvidenceFor({ key, maker }: Pick<Invite, 'key' | 'maker'>): readonly Message[] {
     const { removed, proofs } = this.#current;
     const record = this.invites.get(key)?.isRevoked === true ? proofs.get(key) : removed.get(maker);
     const records: Message[] = [];

@@ -11,7 +11,7 @@ export interface ArrivalContext {
   /** Messages up to this seq were written before this user joined: they are history, not late. */
   readonly joined: Seq;
   /** Messages that were shown while pending, with their arrival time if that was late. */
-  readonly waited: ReadonlyMap<MessageId, number | undefined>;
+  readonly shownWhilePending: ReadonlyMap<MessageId, number | undefined>;
 }
 
 interface Written {
@@ -32,7 +32,7 @@ export function finalArrival(
   arrivals: ArrivalContext | undefined,
 ): number | undefined {
   if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
-  if (arrivals.waited.has(entry.id)) return arrivals.waited.get(entry.id);
+  if (arrivals.shownWhilePending.has(entry.id)) return arrivals.shownWhilePending.get(entry.id);
   return entry.author === arrivals.self ? undefined : lateArrival(entry, clocks);
 }
 

@@ -9,7 +9,7 @@ import { errorLine, type Lines, report, type SlashCommandTable, usageError } fro
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 /** Defaults of `/invite`: one use, valid for a day. */
-const USUAL = { uses: 1, hours: 24 };
+const INVITE_DEFAULTS = { uses: 1, hours: 24 };
 
 export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which N people (1) can join within so many hours (24)
   /code              a code to read out; one person can join with it within ten minutes
@@ -48,7 +48,7 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
 };
 
 async function invite(peer: Peer, argument: string): Promise<Lines> {
-  const [uses = USUAL.uses, hours = USUAL.hours, more] = argument
+  const [uses = INVITE_DEFAULTS.uses, hours = INVITE_DEFAULTS.hours, more] = argument
     .split(/\s+/)
     .filter(Boolean)
     .map(Number);

@@ -150,7 +150,7 @@ export class Conversation {
   async begin(pending: readonly PendingMessage[]): Promise<void> {
     const { commit } = this.#options;
     this.unread.begin(pending);
-    for (const message of pending) this.#pending.set(message.id, this.#arrived(message));
+    for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
     this.#ordered = null;
     this.#view.commitTo(commit);
     this.#erase(pending);
@@ -171,7 +171,7 @@ export class Conversation {
       if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
       else if (entry.seq > newAfter)
         this.#report(
-          this.#arrived(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
+          this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
         );
     }
     const last = entries.at(-1);
@@ -187,7 +187,7 @@ export class Conversation {
     const known = this.#pending.get(incoming.id);
     if (known !== undefined && known.n === incoming.n && known.isDetached === incoming.isDetached)
       return null;
-    const { isDetached: _, ...kept } = known ?? this.#arrivedNow(incoming);
+    const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
     const message = { ...kept, ...this.#withCorrectedTime(incoming) };
     this.#pending.set(message.id, message);
     this.#ordered = null;
@@ -209,7 +209,7 @@ export class Conversation {
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
-  #arrived(message: PendingMessage): PendingMessage {
+  #registerArrival(message: PendingMessage): PendingMessage {
     const { payload } = message;
     const topic = topicOf(this.#filings, message, payload.kind === 'filing' ? payload.topic : null);
     const corrected = {
@@ -220,11 +220,11 @@ export class Conversation {
     return corrected;
   }
 
-  /** Like `#arrived`, for a message received since the group was opened: only then is its arrival time known. */
-  #arrivedNow(message: PendingMessage): PendingMessage {
+  /** Like `#registerArrival`, for a message received since the group was opened: only then is its arrival time known. */
+  #registerLiveArrival(message: PendingMessage): PendingMessage {
     const { clocks, self } = this.#options;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
-    const arrived = this.#arrived(message);
+    const arrived = this.#registerArrival(message);
     if (this.unread.wasShownEarlier(arrived)) return { ...arrived, isRead: true };
     return arrivedAt === undefined || this.unread.isAlreadySeen(message.id)
       ? arrived
@@ -232,10 +232,14 @@ export class Conversation {
   }
 
   get #arrivals(): ArrivalContext {
-    const waited = [...this.#unprojected.keys()].map(
+    const shownWhilePending = [...this.#unprojected.keys()].map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
-    return { joined: this.unread.joined, self: this.#options.self, waited: new Map(waited) };
+    return {
+      joined: this.unread.joined,
+      self: this.#options.self,
+      shownWhilePending: new Map(shownWhilePending),
+    };
   }
 
   /** Corrects `sentAt` for the author's clock skew. */

@@ -87,7 +87,7 @@ export class MailAdmitter {
       ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );
     const open = invites.filter(
-      (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,
+      (one) => isUsableWithinGrace(one, wall) && roster?.isMakerEntitled(one) === true,
     );
     this.#open = new Set(open.map(({ key }) => key));
     const ended = invites.filter(({ key }) => !this.#open.has(key));

@@ -98,7 +98,7 @@ export class MailRoster {
       core.replica === null ? [] : uncommittedInReplica(core.replica.inspect());
     const wall = wallNow();
     const open = [...(roster?.invites.values() ?? [])].filter(
-      (one) => isUsableWithinGrace(one, wall) && roster?.isBacked(one) === true,
+      (one) => isUsableWithinGrace(one, wall) && roster?.isMakerEntitled(one) === true,
     );
     return {
       replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),

@@ -39,14 +39,14 @@ const HANDSHAKE_LIMITS = {
 };
 
 interface PendingConnection {
-  readonly place: SourceState;
+  readonly source: SourceState;
   readonly close: () => void;
 }
 
 /** The state of one source: an IPv4 address, an IPv6 /64, or a known peer's address. */
 class SourceState {
   /** The number of open, unauthenticated connections from this source. */
-  here = 0;
+  pendingCount = 0;
   readonly bucket: TokenBucket;
   #attempts = 0;
   #at: number;
@@ -91,19 +91,20 @@ export class ConnectionLimiter {
   enter(address: string, close: () => void): LimiterSlot | null {
     const now = this.#now();
     const isKnown = this.#known.has(address);
-    const place = this.#sourceStateOf(isKnown ? address : sourceNameOf(address), now);
+    const source = this.#sourceStateOf(isKnown ? address : sourceNameOf(address), now);
     const reservedTokens = isKnown
       ? 0
-      : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, place.recentAttempts(now));
-    place.countAttempts(1);
+      : TOKENS_RESERVED_FOR_KNOWN + Math.min(SOURCE_PENALTY_MAX, source.recentAttempts(now));
+    source.countAttempts(1);
     // The source's bucket first, so that one source cannot empty the shared one.
-    if (!place.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, reservedTokens)) return null;
-    if (place.here >= this.#limits.atOncePerSource) this.#evictOldestOf(place);
+    if (!source.bucket.tryTake(1, now) || !this.#bucket.tryTake(1, now, reservedTokens))
+      return null;
+    if (source.pendingCount >= this.#limits.atOncePerSource) this.#evictOldestOf(source);
     else if (this.#unauthenticated.size >= this.#limits.atOnce)
       this.#evictOldestOf(this.#busiest());
-    const pending = { place, close };
+    const pending = { source, close };
     this.#unauthenticated.add(pending);
-    place.here++;
+    source.pendingCount++;
     let firstReleaseAt: number | null = null;
     return {
       release: (bytes = 0) => {
@@ -112,22 +113,22 @@ export class ConnectionLimiter {
         // An authenticated connection releases its slot twice: after the handshake, and when it closes. One that fails to
         // authenticate is closed at once, so a long time between the two calls means that it has authenticated.
         if (this.#now() - firstReleaseAt >= KNOWN_AFTER_MS) this.#remember(address);
-        else this.#charge(place, bytes);
+        else this.#charge(source, bytes);
       },
     };
   }
 
   #untrack(pending: PendingConnection): void {
-    if (this.#unauthenticated.delete(pending)) pending.place.here--;
+    if (this.#unauthenticated.delete(pending)) pending.source.pendingCount--;
   }
 
   /** Counts the bytes of an unauthenticated connection as further attempts of its source. */
-  #charge(place: SourceState, bytes: number): void {
+  #charge(source: SourceState, bytes: number): void {
     const attempts = Math.min(
       UNAUTHENTICATED_TOKENS_MAX,
       Math.floor(bytes / UNAUTHENTICATED_BYTES_PER_TOKEN),
     );
-    place.countAttempts(attempts);
+    source.countAttempts(attempts);
     this.#bucket.drain(attempts);
   }
 
@@ -138,9 +139,9 @@ export class ConnectionLimiter {
     if (this.#known.size > KNOWN_ADDRESSES_MAX) this.#known.delete(first);
   }
 
-  #evictOldestOf(place: SourceState): void {
+  #evictOldestOf(source: SourceState): void {
     for (const pending of this.#unauthenticated) {
-      if (pending.place !== place) continue;
+      if (pending.source !== source) continue;
       this.#untrack(pending);
       pending.close();
       return;
@@ -149,17 +150,17 @@ export class ConnectionLimiter {
 
   /** The source with the most open connections; on a tie, the one with the oldest. */
   #busiest(): SourceState {
-    const places = [...this.#unauthenticated].map(({ place }) => place);
-    return places.reduce((a, b) => (b.here > a.here ? b : a));
+    const sources = [...this.#unauthenticated].map(({ source }) => source);
+    return sources.reduce((a, b) => (b.pendingCount > a.pendingCount ? b : a));
   }
 
   #sourceStateOf(name: string, now: number): SourceState {
-    const place = this.#sources.get(name) ?? new SourceState(this.#limits.aSecondPerSource, now);
+    const source = this.#sources.get(name) ?? new SourceState(this.#limits.aSecondPerSource, now);
     this.#sources.delete(name);
-    this.#sources.set(name, place);
+    this.#sources.set(name, source);
     const [first = ''] = this.#sources.keys();
     if (this.#sources.size > TRACKED_SOURCES_MAX) this.#sources.delete(first);
-    return place;
+    return source;
   }
 }
 

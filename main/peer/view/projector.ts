@@ -32,7 +32,7 @@ const EMITTED_ROWS_MAX = 200;
 const LAG_THRESHOLD = 5_000;
 
 /** The in-memory view starts this many entries before the commit index. */
-const NEWEST = 500;
+const IN_MEMORY_ENTRIES = 500;
 
 /** Rows added to the search index before yielding to the event loop. */
 const INDEXED_AT_ONCE = 500;
@@ -41,7 +41,7 @@ const INDEXED_AT_ONCE = 500;
 const VERIFIED_AT_ONCE = 64;
 
 /** Background work pauses for this long after a query for rows, milliseconds, to leave the CPU to a window that is scrolling. */
-const REST_MS = 300;
+const BACKGROUND_PAUSE_MS = 300;
 
 export interface ProjectorSource extends ViewSource {
   /** Verify a text's signature only when its row is read, never in the background. For a host on which verification is slow. */
@@ -87,7 +87,7 @@ export class Projector {
   #hasBegun = false;
   #hasRebuilt = false;
   #isIndexingScheduled = false;
-  /** Set while background work rests. */
+  /** Set while background work is paused. */
   readonly #pause = new Alarm(() => this.#runOrRebuild(() => this.#advance()));
 
   constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
@@ -171,7 +171,7 @@ export class Projector {
 
   #beginRest(): void {
     this.#pause.clear();
-    this.#pause.within(REST_MS);
+    this.#pause.within(BACKGROUND_PAUSE_MS);
   }
 
   #open(): void {
@@ -188,7 +188,10 @@ export class Projector {
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
     if (isFirst && final - onDisk.seq > LAG_THRESHOLD) {
-      this.#inMemory = ViewDatabase.inMemory(this.#source.group, viewAfter(final - NEWEST));
+      this.#inMemory = ViewDatabase.inMemory(
+        this.#source.group,
+        viewAfter(final - IN_MEMORY_ENTRIES),
+      );
     }
     const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
@@ -313,7 +316,7 @@ export class Projector {
    */
   #unreadSince(question: UnreadQuery, newest: ViewDatabase): Unread {
     const unread = newest.unread(question);
-    const known = Math.min(NEWEST, newest.seq - question.after);
+    const known = Math.min(IN_MEMORY_ENTRIES, newest.seq - question.after);
     const share = known > 0 ? unread.count / known : 0;
     const count = Math.round(share * (newest.seq - question.after));
     return { ...unread, count: Math.min(UNREAD_MAX, Math.max(unread.count, count)) };

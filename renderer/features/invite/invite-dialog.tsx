@@ -87,7 +87,7 @@ function Invitation({
 }) {
   const { openDialog } = useActions();
   const invites = useInvites();
-  const { keep, make, own } = invites;
+  const { markCopied, make, own } = invites;
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
@@ -106,7 +106,13 @@ function Invitation({
         </p>
       )}
       {works && (
-        <ShareableInvite reach={reach} invite={own} self={self} onChange={make} onCopy={keep} />
+        <ShareableInvite
+          reach={reach}
+          invite={own}
+          self={self}
+          onChange={make}
+          onCopy={markCopied}
+        />
       )}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {reach === 'here' && <DiscoverableToggle />}

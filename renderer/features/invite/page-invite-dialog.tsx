@@ -45,7 +45,7 @@ function MailboxFirst() {
 
 function Invitations() {
   const invites = useInvites();
-  const { keep, make, own } = invites;
+  const { markCopied, make, own } = invites;
   const hint = use(HostInviteHint);
   return (
     <>
@@ -55,7 +55,7 @@ function Invitations() {
           <QrCode text={urlOf(own.link)} label={t.phones.code} />
           <TermsLine invite={own} onChange={make} />
           <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
-          <ShareButton key={own.link} link={own.link} onShare={keep} />
+          <ShareButton key={own.link} link={own.link} onShare={markCopied} />
         </div>
       )}
       <InviteOptions of={invites} reach={null} />

@@ -92,7 +92,7 @@ export function useInvites() {
       await load();
     },
     /** Call once the link is copied, so that its invite is no longer replaced. */
-    keep: () => {
+    markCopied: () => {
       unsent.current = null;
     },
   };

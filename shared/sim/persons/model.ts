@@ -133,9 +133,9 @@ export class Model {
   #admit({ forgery, invite, who }: Extract<Intent, { kind: 'admit' }>): void {
     const ticket = this.#tickets.get(invite) ?? { isRecorded: false, isEnded: false, used: 0 };
     const outlives = invite.device === 'recovery' && ticket.isRecorded;
-    const isBacked = outlives ? this.#hasPerson(invite.maker) : this.isMember(invite.maker);
+    const isMakerEntitled = outlives ? this.#hasPerson(invite.maker) : this.isMember(invite.maker);
     const isOpen = !ticket.isEnded && (invite.uses === 0 || ticket.used < invite.uses);
-    if (forgery !== null || this.devices.has(who) || !isBacked || !isOpen) return;
+    if (forgery !== null || this.devices.has(who) || !isMakerEntitled || !isOpen) return;
     this.#tickets.set(invite, { ...ticket, used: ticket.used + 1 });
     const person = invite.device === undefined ? who : this.personOf(invite.maker);
     this.devices.set(who, { person, cameWith: invite });

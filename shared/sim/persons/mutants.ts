@@ -54,7 +54,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'retired-device-invites': {
     file: '../record/roster-state.ts',
-    find: ' || !this.isBacked(invite)) return',
+    find: ' || !this.isMakerEntitled(invite)) return',
     replace: ') return',
   },
   'retirement-ends-recovery': {

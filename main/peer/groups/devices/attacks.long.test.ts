@@ -109,7 +109,11 @@ test('a group that a thief has offered, and opens after the retirement, is no wa
   await icon.untilSettled('Choir', 'Plant');
   await until(() => expect(icon.devices.isUntrusted(icon.group('Plant').ref)).toBe(true));
 
-  await ben.join((await thief.group('Plant').open.invites.inviteForOne()) ?? '', 'Plant', 'Ben');
+  await ben.join(
+    (await thief.group('Plant').open.invites.makeSingleUseLink()) ?? '',
+    'Plant',
+    'Ben',
+  );
   const restored = await TestApp.open('Restored');
   valueOf(await restored.recovery.restoreFromFile(await makeFile(tablet)));
   await restored.untilSettled('Choir', 'Plant');

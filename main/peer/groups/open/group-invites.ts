@@ -48,7 +48,7 @@ export class GroupInvites implements InviteHandlers {
   }
 
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
-  async inviteForOne(): Promise<string | null> {
+  async makeSingleUseLink(): Promise<string | null> {
     const made = await this.#make({ uses: 1, until: wallNow() + DAY_MS });
     return made.ok ? made.value.link : null;
   }

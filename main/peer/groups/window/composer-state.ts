@@ -164,7 +164,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   }
 
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */
-  adoptOrphans(ref: GroupRef, topics: readonly TopicView[] = []): void {
+  moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
     const { store } = this.#options;
     for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;

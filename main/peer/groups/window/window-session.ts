@@ -161,7 +161,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.#events.flush();
     const { conversation = null, status = null } = manager.get(ref) ?? {};
     if (status !== null && conversation?.shown.topic === undefined)
-      this.composer.adoptOrphans(ref, status.topics);
+      this.composer.moveOrphanedDrafts(ref, status.topics);
     const notice = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);

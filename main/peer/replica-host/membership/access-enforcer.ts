@@ -10,7 +10,7 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { WAIT } from './admission.ts';
+import { WAIT } from './admission-control.ts';
 import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
@@ -40,7 +40,7 @@ const NOT_LINKED: PeerError = {
 export class AccessEnforcer {
   readonly #deps: AccessEnforcerDeps;
   /** The departed and removed members that the replica knows of. */
-  #former: ReadonlySet<PeerKey> = new Set();
+  #formerMembers: ReadonlySet<PeerKey> = new Set();
 
   constructor(deps: AccessEnforcerDeps) {
     this.#deps = deps;
@@ -146,9 +146,9 @@ export class AccessEnforcer {
     }
     this.#deps.learners.enforce();
     const former = new Set([...members.departed, ...removed.keys()]);
-    const known = this.#former;
+    const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
-    this.#former = former;
+    this.#formerMembers = former;
     core.input({ kind: 'former', keys: former });
   }
 

@@ -34,7 +34,7 @@ import type { LogStore } from '../../storage/log-store.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
-import { AdmissionControl, NO_BROWSERS, type ReadonlyRoster } from './admission.ts';
+import { AdmissionControl, NO_BROWSERS, type ReadonlyRoster } from './admission-control.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 import { TurnedAwayLog } from './turned-away-log.ts';

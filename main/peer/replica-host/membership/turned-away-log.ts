@@ -11,7 +11,7 @@ import type { PeerKey } from '../../../../shared/model.ts';
 import { type Admission, verifyAdmission } from '../../../../shared/record/membership.ts';
 import { wallNow } from '../../clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
-import type { ReadonlyRoster } from './admission.ts';
+import type { ReadonlyRoster } from './admission-control.ts';
 
 export interface TurnedAwayLogDeps {
   readonly roster: () => ReadonlyRoster | undefined;

@@ -7,7 +7,7 @@ import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts'
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
-import { isNoBrowsers } from '../membership/admission.ts';
+import { isNoBrowsers } from '../membership/admission-control.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';
 import type { CheckedOptions } from '../peer-options.ts';

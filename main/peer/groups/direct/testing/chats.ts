@@ -28,7 +28,7 @@ export async function meet(
   );
   await host.untilSettled(groupName);
   for (const guest of guests) {
-    const invite = await must(host.group(groupName).open, 'it is open').invites.inviteForOne();
+    const invite = await must(host.group(groupName).open, 'it is open').invites.makeSingleUseLink();
     await guest.join(invite ?? '', groupName, guest.name);
   }
   await until(() => {

@@ -15,7 +15,7 @@ import { createInvite, type Ticket, ticketOf, admissionFromTicket } from '../../
 import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { Refusal } from '../../network/connections.ts';
-import { AdmissionControl } from './admission.ts';
+import { AdmissionControl } from './admission-control.ts';
 
 /** The owner's callbacks, which a test may override. */
 interface Situation {

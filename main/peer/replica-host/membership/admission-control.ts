@@ -288,7 +288,7 @@ export class AdmissionControl {
    * knows as entitled to admit. Empty if there is none.
    */
   #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {
-    const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isBacked(invite));
+    const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isMakerEntitled(invite));
     return from < 0 ? [] : inviteChain.slice(from);
   }
 
@@ -439,7 +439,7 @@ export class AdmissionControl {
   #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#plainRefusalFor(problem);
-    const records = this.#roster.recordsAgainst(invite);
+    const records = this.#roster.revocationEvidenceFor(invite);
     const entries = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
     if (records.length + entries.length === 0) return refusal;
     const evidence = encodeClosureProof({ roots: this.#group.roots, records, entries });
