@@ -9,7 +9,7 @@ const HANDLED = 229;
  */
 export function suppressImeKeys(): () => void {
   const suppress = (event: KeyboardEvent): void => {
-    // Safari ends the composition before it reports the key that ended it. Only the key code tells then.
+    // Safari ends the composition before it reports the key that ended it. Only the key code identifies that key press.
     // oxlint-disable-next-line typescript/no-deprecated -- nothing replaces it in Safari
     const isHandled = event.isComposing || event.keyCode === HANDLED;
     // Outside a field nothing is composed yet, and the key moves the focus to the composer.

@@ -1,5 +1,5 @@
 /**
- * Strips HEIC, AVIF, MP4 and MOV files. Metadata is overwritten where it lies, so every offset stays valid, and the media data
+ * Strips HEIC, AVIF, MP4 and MOV files. Metadata is overwritten in place, so every offset stays valid, and the media data
  * is never read.
  */
 import { type Box, FREE, loadBox, topBoxesOf } from './boxes.ts';

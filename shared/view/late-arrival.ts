@@ -36,7 +36,7 @@ export function finalArrival(
   return entry.author === arrivals.self ? undefined : lateArrival(entry, clocks);
 }
 
-/** Whether a message stands below one that was written clearly later. Only then is its arrival time worth showing. */
+/** Whether a message is shown below one that was written clearly later. Only then is its arrival time worth showing. */
 export function isOutOfOrder(sentAt: number, aboveSentAt: number): boolean {
   return aboveSentAt - sentAt > LATE_MS;
 }

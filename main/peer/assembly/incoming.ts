@@ -83,7 +83,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   };
 }
 
-/** A record whose id does not match its content could displace another record, so it ends the connection. */
+/**
+ * Validates a protocol message and passes it to the core. A record whose id does not match its content could displace another
+ * record, so it ends the connection.
+ */
 function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
   const { access, core, group, members, network } = deps;
   if (isOverloading(network, from, message)) return;

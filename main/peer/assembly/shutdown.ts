@@ -122,7 +122,7 @@ export class Shutdown {
     await this.close();
   }
 
-  /** Waits until the user's messages are durable: an accepted message is never lost. */
+  /** Starts the core's graceful leave once the user's messages are durable, and resolves when it is complete. */
   async #leaveVoterSet(): Promise<void> {
     const { core, outbox } = this.#deps;
     await outbox.drained();

@@ -41,7 +41,7 @@ import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import type { PeerNetwork } from '../replica-host/runtime/network.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
-/** A restarting service must not bring back a member that has left for good. */
+/** A restarting service must not bring back a member that has left permanently. */
 const hasLeftForGood: PeerError = {
   code: 'BAD_OPTION',
   message:

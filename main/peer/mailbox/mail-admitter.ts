@@ -24,7 +24,7 @@ import type { MailRoster } from './mail-roster.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
 import type { MailStore } from './mail-store.ts';
 
-/** The most invites that are watched, the newest ones. */
+/** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
 /** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
@@ -82,7 +82,7 @@ export class MailAdmitter {
     const { current, roster } = group;
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
     const wall = wallNow();
-    // An invite's creator goes on watching it, because a joining peer repeats its request until it is answered.
+    // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
     const invites = [...(roster?.invites.values() ?? [])].filter(
       ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );

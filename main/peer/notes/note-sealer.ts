@@ -10,7 +10,7 @@ import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 
-/** Every member stores a note for good, so it gets less padding than mail. */
+/** Every member stores a note permanently, so it gets less padding than mail. */
 const SMALLEST_BYTES = 256;
 
 export interface OpenedNote {

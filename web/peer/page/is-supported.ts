@@ -1,4 +1,4 @@
-/** Tells a supported browser from an older one. */
+/** Detects whether the browser is new enough to run the page. */
 
 export const CAN_NOTIFY = 'serviceWorker' in navigator && 'Notification' in window;
 

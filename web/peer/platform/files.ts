@@ -87,7 +87,7 @@ async function change(work: (tree: FileTree) => void): Promise<void> {
   await tree.saved();
 }
 
-/** A write is durable shortly after it returns: the worker holds back what it tells the page until then. */
+/** A write is durable shortly after it returns: the worker delays its messages to the page until then. */
 const documents: JsonDocuments = {
   makeFolder: (folder) => mounted().tree.makeFolders(folder),
   read(path) {

@@ -1,4 +1,4 @@
-/** The part of the Network Information API that tells about cost. Only Chromium has it. */
+/** The part of the Network Information API that detects a metered connection. Only Chromium has it. */
 interface NetworkNavigator {
   readonly connection?: { readonly saveData?: boolean; readonly type?: string };
 }

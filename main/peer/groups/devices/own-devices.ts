@@ -150,7 +150,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  /** Call before the user leaves a group for good, so that their other devices leave it too. */
+  /** Call before the user leaves a group permanently, so that their other devices leave it too. */
   async announceLeaving(ref: GroupRef): Promise<void> {
     await this.#linked?.announceLeaving(ref);
   }

@@ -67,7 +67,7 @@ async function begin(
   return peer.direct.begin({ group: bytesOfHex(via.id), person, name: nameOf(person, via.status) });
 }
 
-/** Resolves once the join is stored; it goes on in the background, also after a restart. */
+/** Resolves once the join is stored; it continues in the background, also after a restart. */
 export async function joinChat(
   { manager, settings }: ChatOpenerDeps,
   { invitation, person, via }: Received,

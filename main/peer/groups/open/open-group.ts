@@ -1,4 +1,4 @@
-/** What a group offers only while it is open: the peer's commands, and the handlers of the requests that need a peer. */
+/** The parts of a group that exist only while it is open: the peer's commands, and the handlers of the requests that need a peer. */
 import type { PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';

@@ -50,7 +50,7 @@ export interface GroupOpenerOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
-  /** The early messages for the group of this invite. */
+  /** The texts that the user has written for this invite's group before being admitted. */
   readonly earlyFor: (invite: string) => EarlyStore | undefined;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
@@ -348,7 +348,7 @@ export class GroupOpener {
     else this.#listener.onEvent(event);
   }
 
-  /** A peer that was online at the fork follows it; the user of one that returns later is asked. */
+  /** Follows the fork automatically if this peer was online when it was made; otherwise asks the user. */
   #onForkOffered({
     by,
     followsAutomatically,
@@ -464,7 +464,8 @@ export class GroupOpener {
     ready: PeerReadyEvent,
   ): Promise<void> {
     const { group, host, id, key, port } = ready;
-    // A greeting can be final before it is accepted here, and would then also stay in the pending list.
+    // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
+    // pending list.
     await peer.latestInstance.greetings.stored();
     if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);

@@ -1,6 +1,6 @@
 /**
  * Bounds what one relay may make this process read, across reconnects. The bursts fit a backlog of 5,000 full envelopes twice;
- * the rates lie far above what groups can post.
+ * the rates are far above what groups can post.
  */
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';

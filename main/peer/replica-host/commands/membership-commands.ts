@@ -74,7 +74,7 @@ interface Removal {
   readonly endsInvites?: boolean | undefined;
 }
 
-/** A command's `SendOutcome` comes once its record is durable, or is refused. The `accepted` event echoes its `correlationId`. */
+/** Commands resolve when their record is durable or refused. The `accepted` event echoes its `correlationId`. */
 export class MembershipCommands implements MembershipHandlers {
   readonly #deps: MembershipCommandsDeps;
 

@@ -280,7 +280,7 @@ export class MessageCommands implements MessageHandlers {
   }
 }
 
-/** Refuses a record that exceeds the size limit. */
+/** Refuses a record that exceeds the size limit. `beside` names what accompanies the text, for the error message. */
 function withinSizeLimit(type: number, content: Uint8Array, beside: string): Content {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong

@@ -21,7 +21,7 @@ import { NOT_READY } from './command-errors.ts';
 export interface SendRequest {
   /** Returned with the answer. */
   readonly correlationId: unknown;
-  /** Receives the outcome, in place of an error event; null: events only. */
+  /** Receives the outcome. If null, a refusal is emitted as an error event instead. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
   readonly isSilent?: true;
@@ -135,7 +135,7 @@ export class Outbox {
     if (this.unaccepted === 0) this.#notifyDrained();
   }
 
-  /** Resolves once every request is accepted. */
+  /** Resolves once every request is durable, or after {@link refuseAll}. */
   async drained(): Promise<void> {
     if (this.unaccepted === 0) return;
     await new Promise<void>((resolve) => {

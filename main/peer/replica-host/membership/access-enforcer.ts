@@ -58,7 +58,7 @@ export class AccessEnforcer {
   }
 
   /**
-   * An admin's removal takes effect as soon as it is seen, so the removed member has no part in committing it. Removals
+   * A removal takes effect on receipt, before it is final, so the removed member has no part in committing it. Removals
    * without effect are ignored here: any peer can send any number of them.
    */
   applyRemovals(messages: readonly Message[]): void {

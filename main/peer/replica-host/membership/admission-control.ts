@@ -60,7 +60,7 @@ const ADMISSIONS_PER_MINUTE = 100;
 
 /**
  * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
- * longer chain waits for a better informed member.
+ * longer chain must wait for a member whose log has more of it.
  */
 const UNKNOWN_CHAIN_MAX = 16;
 
@@ -292,7 +292,7 @@ export class AdmissionControl {
     return from < 0 ? [] : inviteChain.slice(from);
   }
 
-  /** `inviteChain` is a result of {@link #unknownSuffixOf}. */
+  /** Verifies that the chain ends at `who`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
   #leadsTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
     const start = inviteChain[0]?.invite.maker;
     return (
@@ -446,7 +446,7 @@ export class AdmissionControl {
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
-  /** A member that is behind may not know the invite's maker yet. */
+  /** The refusal without evidence. If the invite's maker is unknown and this peer may be behind, the joining peer is told to retry. */
   #plainRefusalFor(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#deps.hasQuorum() && !this.#deps.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];

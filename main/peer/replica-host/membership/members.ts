@@ -83,7 +83,7 @@ export class Members {
     return this.#connected;
   }
 
-  /** Members that have left for good, and have not come back since. */
+  /** Members that have left permanently, and have not come back since. */
   get departed(): ReadonlySet<PeerKey> {
     return this.#profile.departed;
   }
