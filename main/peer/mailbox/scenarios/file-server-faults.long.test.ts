@@ -17,6 +17,7 @@ import {
   writeMuch,
 } from './testing/blobs.ts';
 import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { createIdentity } from '../../keys/identity.ts';
 
@@ -191,7 +192,11 @@ test('a phone that got its log over a connection passes the history on', async (
   const host = await ada.start();
   const { link: invite } = valueOf(await host.membership.makeInvite({ until: 0, uses: 5 }));
   const guest = await ben.start({ invite, ...PHONE });
-  await until(() => expect(guest.status().mailbox?.state).toBe('on'));
+  // Without the guest's mail keys, the host can't post it a checkpoint.
+  await until(async () => {
+    const keys = (await host.history.entries(1, 100)).filter(({ body }) => body[0] === MAILBOX_KEY);
+    expect(keys).toHaveLength(2);
+  });
   const last = await writeMuch(host);
   await until(() => expect(guest.status().commit).toBeGreaterThanOrEqual(last.seq));
   await quit(host);
