@@ -24,7 +24,7 @@ test('long conversations start with a band at either end', () => {
 });
 
 test('a band is centred on a position in the middle', () => {
-  expect(bandAround(500_000, MILLION)).toEqual({ from: 495_000, to: 504_999 });
+  expect(bandAround(500_000, MILLION)).toEqual({ from: 499_000, to: 500_999 });
   expect(bandAround(20, 40)).toEqual({ from: 1, to: null });
 });
 

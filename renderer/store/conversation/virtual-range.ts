@@ -4,11 +4,11 @@
  * their keys, so the scroll position is preserved. Pure.
  */
 
-/** Rows per band. At 44 px per row this is under half a million pixels. */
-export const BAND_SPAN = 10_000;
+/** Rows per band. Measuring one row costs the virtualizer a pass over the band. */
+export const BAND_SPAN = 2_000;
 
 /** The band moves when the viewport is this many rows from its edge. */
-export const BAND_MARGIN = 1_000;
+export const BAND_MARGIN = 200;
 
 /** Positions from `from` to `to`; a null `to` extends to the end of the conversation. */
 export interface Band {
