@@ -81,7 +81,9 @@ const deletedEdits: Case = (size) => {
     {
       requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));
-        setImmediate(() => projector.take({ packed, decided: NOTHING_DECIDED, clocks: NO_CLOCKS }));
+        setImmediate(() =>
+          projector.applyChunk({ packed, decided: NOTHING_DECIDED, clocks: NO_CLOCKS }),
+        );
       },
       changed: ({ seq }) => void (applied = seq),
       onRebuild: () => undefined,

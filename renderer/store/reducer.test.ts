@@ -91,7 +91,7 @@ test('older rows loaded while scrolling replace their placeholders', () => {
     app: appView(),
     snapshot: snapshot({ conversation: conversationOf([textRow(3)]) }),
   };
-  expect(texts(after(tail))).toEqual(['gap', 'gap', 'final message 3']);
+  expect(texts(after(tail))).toEqual(['placeholder', 'placeholder', 'final message 3']);
   const loaded = after(tail, { kind: 'rows-loaded', rows: textRows(1, 2) });
   expect(texts(loaded)).toEqual(['final message 1', 'final message 2', 'final message 3']);
 });

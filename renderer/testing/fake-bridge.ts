@@ -184,7 +184,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),
     getFile: ({ message }) => answers.files[message] ?? null,
     evictFile: ({ evenLast }) => evenLast,
-    getGap: () => [
+    getSeqGap: () => [
       { cause: 'election', times: 1 },
       { cause: 'reaction', times: 3 },
     ],

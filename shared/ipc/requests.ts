@@ -25,7 +25,7 @@ import {
 import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import { err, ok, type Result } from '../result.ts';
-import type { Gap } from '../view/gap.ts';
+import type { SeqGap } from '../view/seq-gap.ts';
 import type { Place, Row } from '../view/row.ts';
 import type {
   AppView,
@@ -371,7 +371,7 @@ export const QUERY_REQUESTS = {
   /** Null for a message that is not final. */
   getDetails: inGroup({ message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
-  getGap: inGroup({ from: place, to: place }, orNull<Gap>),
+  getSeqGap: inGroup({ from: place, to: place }, orNull<SeqGap>),
   /**
    * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that position.
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.

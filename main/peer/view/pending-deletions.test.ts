@@ -37,7 +37,7 @@ test.each([0, 1, 2, 3])(
     const read = (entries: typeof log): void => {
       for (const entry of entries) {
         follower.commitTo(entry.seq);
-        follower.take({
+        follower.applyChunk({
           packed: packEntries([entry]),
           decided: NOTHING_DECIDED,
           clocks: NO_CLOCKS,

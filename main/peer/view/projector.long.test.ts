@@ -85,7 +85,7 @@ class Reader {
           this.#underWay += 1;
           setImmediate(() => {
             this.#underWay -= 1;
-            this.follower.take({ packed: packEntries(entries), decided, clocks });
+            this.follower.applyChunk({ packed: packEntries(entries), decided, clocks });
           });
         },
         changed: (change) => void this.changes.push(change),

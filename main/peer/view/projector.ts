@@ -119,7 +119,7 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  take({ arrivals, clocks, decided, packed, readTo = 0 }: LogChunk): void {
+  applyChunk({ arrivals, clocks, decided, packed, readTo = 0 }: LogChunk): void {
     this.#readTo = readTo;
     this.#runOrRebuild(() => {
       const view = this.#reading;

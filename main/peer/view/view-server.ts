@@ -34,7 +34,7 @@ export function serveViews(
         projector?.erase(request.deletions);
         return;
       case 'part':
-        projector?.take(request);
+        projector?.applyChunk(request);
         return;
       case 'ask': {
         const { question, token } = request;

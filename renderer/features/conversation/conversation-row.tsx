@@ -28,7 +28,7 @@ import { MessageLine } from '../message/message-line.tsx';
 import { usePlainWords } from '../touch/use-plain-words.ts';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
-import { useGap } from './use-gap.ts';
+import { useSeqGap } from './use-seq-gap.ts';
 
 export interface ConversationRowProps extends RowWithContext {
   readonly self: PersonKey;
@@ -65,18 +65,18 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
-  if (row.kind === 'gap') return <GapLine />;
+  if (row.kind === 'placeholder') return <PlaceholderLine />;
   const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
   // Only a message above can make this one out of order. A message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
-  const day = above?.kind !== 'gap' && beginsDay;
+  const day = above?.kind !== 'placeholder' && beginsDay;
   const hasRun = protocol && row.protocol !== null;
-  const seqAbove = above === null || above.kind === 'gap' ? null : above.seq;
+  const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
   const isSetApart =
-    props.isBelowGap || day || hasUnreadDivider || hasRun || joinedAbove !== undefined;
+    props.isBelowHistoryGap || day || hasUnreadDivider || hasRun || joinedAbove !== undefined;
   return (
     <>
-      {props.isBelowGap && <HistoryGapLine />}
+      {props.isBelowHistoryGap && <HistoryGapLine />}
       {hasRun && <RunLine run={row.protocol} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
@@ -174,11 +174,11 @@ export function RowErrorFallback({ seq }: { readonly seq: number | null }) {
   );
 }
 
-function GapLine() {
+function PlaceholderLine() {
   return (
-    <div className="row row-gap" aria-hidden>
+    <div className="row row-placeholder" aria-hidden>
       <RowNumber text="" />
-      <span className="row-gap-bar" />
+      <span className="row-placeholder-bar" />
     </div>
   );
 }
@@ -225,7 +225,7 @@ function SystemLine(props: {
   const { above, protocol, row, seqAbove } = props;
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
-  const gap = useGap(seqAbove, seq, wasPointedAt);
+  const gap = useSeqGap(seqAbove, seq, wasPointedAt);
   const isPlain = usePlainWords();
   const words = useChat(({ status }) =>
     isPlain && about.kind === 'mailbox'

@@ -64,7 +64,7 @@ export function VirtualRows(props: {
   const slots = items.map(({ index, start }) => {
     const place = band.from + index;
     const inPlace = rowWithContext(conversation, place);
-    const id = inPlace.row.kind === 'gap' ? null : inPlace.row.id;
+    const id = inPlace.row.kind === 'placeholder' ? null : inPlace.row.id;
     // A malicious leader may use an id twice, and React would never remove the first of two elements with one key.
     const isRepeated = id !== null && ids.has(id);
     if (id !== null) ids.add(id);
@@ -117,7 +117,7 @@ const Slot = memo(function Slot(props: SlotProps) {
   return (
     <div
       // Don't measure a placeholder: only a row's first measurement preserves the scroll position.
-      ref={row.kind === 'gap' ? undefined : measure}
+      ref={row.kind === 'placeholder' ? undefined : measure}
       className="list-slot"
       data-index={index}
       data-place={place}
@@ -128,7 +128,9 @@ const Slot = memo(function Slot(props: SlotProps) {
       }}
       style={{ transform: `translateY(${top}px)` }}
     >
-      <ErrorBoundary fallback={<RowErrorFallback seq={row.kind === 'gap' ? null : row.seq} />}>
+      <ErrorBoundary
+        fallback={<RowErrorFallback seq={row.kind === 'placeholder' ? null : row.seq} />}
+      >
         <ConversationRow {...shown} />
       </ErrorBoundary>
     </div>

@@ -24,7 +24,7 @@ import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { RowNumber } from '../conversation/row-number.tsx';
 import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
-import { useGap } from '../conversation/use-gap.ts';
+import { useSeqGap } from '../conversation/use-seq-gap.ts';
 import { AttachedFile } from '../files/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { PinMark } from '../group-info/pin-parts.tsx';
@@ -69,7 +69,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const arrived = describeArrival(props);
   const { isActive: isBusy, ...handlers } = useActive(id);
   const words = describeState(props);
-  const gap = useGap(props.seqAbove, seq, isBusy);
+  const gap = useSeqGap(props.seqAbove, seq, isBusy);
   const { toggleSelected: choose } = useActions();
   const isChosen = useChat(({ selection }) => selection?.messages.has(id));
   const isSelecting = isChosen !== undefined;

@@ -110,10 +110,10 @@ test('hovering over #14 after #9 explains the gap', async () => {
   const fake = createFakeBridge({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
   renderApp(fake);
   const number = await screen.findByText('#14');
-  expect(asked(fake, 'getGap')).toEqual([]);
+  expect(asked(fake, 'getSeqGap')).toEqual([]);
   await userEvent.hover(number);
   await waitFor(() =>
     expect(number.title).toMatch(/^#10 to #13 went to 1 choice of a leader and 3 reactions\.\n/),
   );
-  expect(asked(fake, 'getGap')).toMatchObject([{ from: 10, to: 13 }]);
+  expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 10, to: 13 }]);
 });

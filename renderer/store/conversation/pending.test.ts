@@ -24,7 +24,7 @@ const timesIn = ({ foldedPending }) => foldedPending.rows.map(({ sentAt }) => se
 const gapsIn = (conversation) =>
   Array.from(
     { length: rowCount(conversation) },
-    (_, i) => rowWithContext(conversation, i + 1).isBelowGap,
+    (_, i) => rowWithContext(conversation, i + 1).isBelowHistoryGap,
   );
 
 test('detached messages stand below one gap line, until they are attached', () => {

@@ -79,7 +79,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
     ['final', 'erased'],
     ['provisional', 'a'],
     ['pending', 'b'],
-    'gap',
+    'placeholder',
   ]);
 });
 

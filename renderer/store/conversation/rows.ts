@@ -66,13 +66,13 @@ export interface SystemRow {
 export type SystemNote = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
 
 /** Placeholder for a row that is not loaded. */
-export interface GapRow {
-  readonly kind: 'gap';
+export interface PlaceholderRow {
+  readonly kind: 'placeholder';
 }
 
-export type ShownRow = MessageRow | SystemRow | GapRow;
+export type ShownRow = MessageRow | SystemRow | PlaceholderRow;
 
-const GAP: GapRow = { kind: 'gap' };
+const PLACEHOLDER: PlaceholderRow = { kind: 'placeholder' };
 
 /** Final rows come first, then pending ones. Positions start at 1. */
 export function rowCount({ foldedPending, places }: Conversation): number {
@@ -84,12 +84,12 @@ export function rowAt(conversation: Conversation, place: Place): ShownRow {
   const { foldedPending, places } = conversation;
   if (place > places) {
     const pending = foldedPending.rows[place - places - 1];
-    if (pending === undefined) return GAP;
+    if (pending === undefined) return PLACEHOLDER;
     const state = pending.n === null && pending.isDetached !== true ? 'pending' : 'provisional';
     return messageIn(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, place);
-  return stored === undefined ? GAP : rowShown(conversation, stored);
+  return stored === undefined ? PLACEHOLDER : rowShown(conversation, stored);
 }
 
 /** A row with the row above it and the system lines around it. */
@@ -101,7 +101,7 @@ export interface RowWithContext {
   readonly joinedAbove: readonly PersonKey[] | undefined;
   readonly joinedBelow: readonly PersonKey[] | undefined;
   /** Earlier messages are missing. True for one row at most. */
-  readonly isBelowGap: boolean;
+  readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
   readonly end: ProtocolSummary | null;
 }
@@ -112,9 +112,9 @@ export function rowWithContext(conversation: Conversation, place: Place): RowWit
   return {
     row,
     above: place === 1 ? null : rowAt(conversation, place - 1),
-    joinedAbove: row.kind === 'gap' ? undefined : pendingJoins.get(row.id),
+    joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
     joinedBelow: place === rowCount(conversation) ? pendingJoins.get(null) : undefined,
-    isBelowGap: row.kind === 'message' && row.id === conversation.belowGap,
+    isBelowHistoryGap: row.kind === 'message' && row.id === conversation.belowGap,
     end: place === conversation.places ? conversation.end : null,
   };
 }
@@ -138,7 +138,7 @@ export function newestOwnMessage(conversation: Conversation, self: PersonKey): M
   let found: MessageId | null = null;
   for (let place = end; found === null && place > Math.max(0, end - OWN_SEARCH_MAX); place -= 1) {
     const row = rowAt(conversation, place);
-    if (row.kind === 'gap') break;
+    if (row.kind === 'placeholder') break;
     if (row.kind === 'message' && row.author === self) found = row.id;
   }
   newestOwn.set(conversation, found);
@@ -159,7 +159,7 @@ export function rowsBetween(
   const rows: (MessageRow | SystemRow)[] = [];
   for (let place = from; place <= to; place += 1) {
     const row = rowAt(conversation, place);
-    if (row.kind === 'gap') return null;
+    if (row.kind === 'placeholder') return null;
     rows.push(row);
   }
   return rows;

@@ -1,5 +1,5 @@
 /** The German translation of en/status.ts. */
-import type { SeqGapCause } from '../../view/gap.ts';
+import type { SeqGapCause } from '../../view/seq-gap.ts';
 import type { status as texts } from '../en/status.ts';
 import { grammarOf } from '../grammar.ts';
 

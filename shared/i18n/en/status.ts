@@ -1,5 +1,5 @@
 /** Texts of the status panel, and of gaps in the numbers. */
-import type { SeqGapCause } from '../../view/gap.ts';
+import type { SeqGapCause } from '../../view/seq-gap.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, plural } = grammarOf('en-GB');

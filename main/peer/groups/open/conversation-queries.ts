@@ -6,7 +6,7 @@ import { displayNamesOf, windowNamesOf } from '../../../../shared/names.ts';
 import type { Attachment } from '../../../../shared/record/attachment.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { pendingHidingsOf } from '../../../../shared/view/changes.ts';
-import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../../shared/view/gap.ts';
+import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../../view/export-source.ts';
 import type { Conversation } from '../conversation.ts';
@@ -53,7 +53,7 @@ export class ConversationQueries implements QueryHandlers {
     return this.#options.conversation.ask({ kind: 'details', id: message });
   }
 
-  async getGap({ from, to }: GroupArgs<'getGap'>): Promise<Answer<'getGap'>> {
+  async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
     const length = Math.max(0, to - from + 1);
     const { history } = await this.#options.peer.whenRunning();
     return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);

@@ -13,7 +13,7 @@ export const localViews: Pick<ViewClient, 'open'> = {
     };
     const follower = new Projector(source, {
       requestEntries: (from) => {
-        void read(from).then((part) => later(() => follower.take(part)));
+        void read(from).then((part) => later(() => follower.applyChunk(part)));
       },
       changed: (change) => later(() => onChange(change)),
       onRebuild: () => undefined,

@@ -50,10 +50,10 @@ const CAUSES = {
 export type SeqGapCause = (typeof CAUSES)[Payload['kind']] | 'election' | 'voters';
 
 /** The number of entries per cause, in order of first occurrence. */
-export type Gap = readonly { readonly cause: SeqGapCause; readonly times: number }[];
+export type SeqGap = readonly { readonly cause: SeqGapCause; readonly times: number }[];
 
 /** Explains a gap of `length` entries, of which `entries` were read. */
-export function explainSeqGap(entries: readonly Entry[], length: number): Gap {
+export function explainSeqGap(entries: readonly Entry[], length: number): SeqGap {
   const counts = new Map<SeqGapCause, number>();
   const add = (cause: SeqGapCause, times: number): void => {
     counts.set(cause, (counts.get(cause) ?? 0) + times);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeReaction } from '../record/contents.ts';
 import { REACTION } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
-import { explainSeqGap } from './gap.ts';
+import { explainSeqGap } from './seq-gap.ts';
 
 const message = '01900000-0000-7000-8000-000000000009';
 const reaction = {
