@@ -59,7 +59,7 @@ const newcomer = await start(
   },
   (event) => {
     if (event.kind === 'ready') report('connected');
-    if (event.kind === 'provisional' && event.message.id === newest)
+    if (event.kind === 'pending' && event.message.id === newest)
       report('the newest message is there');
   },
 );

@@ -54,11 +54,11 @@ async function send(peer: Peer, total: number, inFlight: number): Promise<number
 
 /** Subscribes to trace events as an inspector window does, until the returned function is called. */
 function look(peer: Peer): () => void {
-  const stop = (): void => peer.watch(null);
+  const stop = (): void => peer.setTraceListener(null);
   const scene = {
     watched: [ID],
     reorderDelayMs: () => 0,
-    begin: (listener: PeerTraceListener) => peer.watch(listener),
+    begin: (listener: PeerTraceListener) => peer.setTraceListener(listener),
   };
   const recording = recordTrace(
     { ...scene, pause: stop, end: () => Promise.resolve(stop()) },

@@ -509,7 +509,7 @@ export type PeerEvent =
   /** An own message is durably stored and will become final. */
   | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly correlationId: unknown }
   /** A pending message of any author has got a provisional position, has come by mail without one, or is detached. */
-  | { readonly kind: 'provisional'; readonly message: PendingMessage }
+  | { readonly kind: 'pending'; readonly message: PendingMessage }
   | { readonly kind: 'status'; readonly status: PeerStatus }
   /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }

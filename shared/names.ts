@@ -200,3 +200,8 @@ function endsAt(text: string, at: number): boolean {
   end.lastIndex = at;
   return end.test(text);
 }
+
+/** The name of a peer whose user has chosen none. */
+export function defaultNameOf(id: MemberEntry['id']): string {
+  return `peer_${id}`;
+}

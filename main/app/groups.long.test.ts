@@ -341,7 +341,7 @@ test('each message of another member since the user joined notifies once', async
   say(4, '', { body: unsigned(GROUP_NAME, Buffer.from('Lab')) });
   const payload = { kind: 'text', text: 'waits' } as const;
   const waiting = { id: entryAt(5).id, author: keyOf(2), payload, sentAt: Date.now() + 1, n: 1 };
-  node.tell({ kind: 'provisional', message: waiting });
+  node.tell({ kind: 'pending', message: waiting });
   say(5, 'waits');
   const told = news.map(({ isMissed, text }) => [text, isMissed]);
   expect(told).toEqual([
@@ -783,7 +783,7 @@ describe('an open group', () => {
     const ben = { author: keyOf(2), payload: { kind: 'text', text: 'hi' }, n: 1 } as const;
     const tell = (seq: number): void => {
       const { id, sentAt } = entryAt(seq);
-      node.tell({ kind: 'provisional', message: { ...ben, id, sentAt } });
+      node.tell({ kind: 'pending', message: { ...ben, id, sentAt } });
     };
     tell(2);
     expect(unread()).toBe(1);
@@ -855,7 +855,7 @@ describe('an open group', () => {
       const { id } = entryAt(seq);
       const payload = { kind: 'text', text, ...part } as const;
       const message = { id, author: keyOf(2), payload, sentAt: Date.now(), n: 1 };
-      node.tell({ kind: 'provisional', message });
+      node.tell({ kind: 'pending', message });
     };
     tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });
     tell(3, 'everybody', { mentions: [{ name: 'all', who: null }] });

@@ -119,7 +119,7 @@ export class HeadlessSession {
     }
     this.#peer = opened.value;
     this.#opened?.(this.#peer);
-    if (facts) this.#peer.watch((events) => this.#interface?.showFacts?.(events));
+    if (facts) this.#peer.setTraceListener((events) => this.#interface?.showFacts?.(events));
     return null;
   }
 
@@ -200,7 +200,7 @@ export class HeadlessSession {
         if (event.error.fatal) this.#exitCode = exitCodeOf(event.error);
         if (event.error.code === 'ROLLED_BACK') this.#hasNewId = true;
         break;
-      case 'provisional':
+      case 'pending':
       case 'mail-deliveries':
       case 'status':
       case 'progress':

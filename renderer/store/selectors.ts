@@ -13,7 +13,7 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
+import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
 import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
@@ -68,7 +68,7 @@ export function shownColourOf({ app, status }: ChatState, who: PersonKey): numbe
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
 export function withId(status: PeerStatus, id: PeerId): string {
   const name = sanitizeLine(holderOf(status, id)?.name ?? '');
-  return name === '' || name === `peer_${id}` ? t.hood.unnamed(id) : t.hood.named(name, id);
+  return name === '' || name === defaultNameOf(id) ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
 
 /** A member as shown in the People tab. */

@@ -164,7 +164,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       answers.invites = answers.invites.filter(({ key }) => key !== invite);
       return ok('revocation');
     },
-    makeCode: () =>
+    makeJoinCode: () =>
       ok({
         key: 'c0'.repeat(32),
         code: 'K7QF-M2XA-9RTBC',

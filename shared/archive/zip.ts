@@ -9,7 +9,7 @@ import { type ByteSource, chunksOf, type ReaderHost, StreamRefusal } from './str
 export interface ZipEntry {
   /** Without its folders. */
   readonly name: string;
-  /** The number of those folders. */
+  /** The directory depth of the entry's path. */
   readonly depth: number;
   readonly flags: number;
   readonly method: number;

@@ -185,7 +185,7 @@ export const RECOVERY_REQUESTS = {
   keepRecoveryFile: ask({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
   revokeRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
-  dismissRecoveryNote: ask({ note: v.picklist(['offer', 'refused']) }, done),
+  dismissRecoveryNotice: ask({ note: v.picklist(['offer', 'refused']) }, done),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
   readRecoveryFile: ask(
     { file: recoveryFile, words: v.nullable(line) },
@@ -327,7 +327,7 @@ export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),
   /** Creates a single-use join code, which is used together with this computer's address. */
-  makeCode: inGroup({}, outcome<JoinCode>),
+  makeJoinCode: inGroup({}, outcome<JoinCode>),
   /**
    * Removes a member permanently. Admins only. With `endsInvites` it revokes all open invites, since the member may
    * hold any of them; otherwise only the one that they joined with.
@@ -335,7 +335,7 @@ export const MEMBERSHIP_REQUESTS = {
   removeMember: inGroup({ who: key, endsInvites: v.optional(v.boolean()) }, outcome<MessageId>),
   /** Grants or revokes the admin role. Admins only. */
   appoint: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
-  /** Allows or forbids learners. Admins only. */
+  /** Allows or forbids browser members (learners). Admins only. */
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 

@@ -23,7 +23,7 @@ import {
 
 /** Unless a device asks for a refill, only this many of the newest entries are posted: relays are no place for long histories. */
 const WINDOW_ENTRIES = 2_048;
-/** A device that lacks more entries than this needs a connection for them. */
+/** A device that lacks more entries than this is not sent them in letters. */
 export const REFILL_ENTRIES_MAX = 10_000;
 /** Expired mail is reposted only for devices heard within this window. Other devices get it after their next letter. */
 const REPOST_WINDOW_MS = 2 * RETENTION_MS;

@@ -336,27 +336,27 @@ function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row
   return { state: { ...state, places: place, end: null }, change: { kind: 'added', row } };
 }
 
-function withElection(run: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {
-  const { elections, ...others } = run ?? runFrom(seq);
+function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {
+  const { elections, ...others } = summary ?? emptySummaryAt(seq);
   return { ...others, to: seq, elections: elections + 1, leader: [epoch.number, epoch.leader] };
 }
 
-/** A voter that leaves and returns within one run appears in neither list. */
+/** A voter that leaves and returns within one summary appears in neither list. */
 function withVoters(
   before: ProtocolSummary | null,
   seq: Seq,
   { away, back }: Pick<ProtocolSummary, 'away' | 'back'>,
 ): ProtocolSummary {
-  const run = before ?? runFrom(seq);
+  const summary = before ?? emptySummaryAt(seq);
   return {
-    ...run,
+    ...summary,
     to: seq,
-    back: [...without(run.back, away), ...without(back, run.away)],
-    away: [...without(run.away, back), ...without(away, run.back)],
+    back: [...without(summary.back, away), ...without(back, summary.away)],
+    away: [...without(summary.away, back), ...without(away, summary.back)],
   };
 }
 
-function runFrom(seq: Seq): ProtocolSummary {
+function emptySummaryAt(seq: Seq): ProtocolSummary {
   return { from: seq, to: seq, elections: 0, leader: null, back: [], away: [] };
 }
 

@@ -60,10 +60,10 @@ export class InspectorWindows {
         view: { kind: 'inspector', title: open.card().name, recording: null },
         watched: [id],
         reorderDelayMs: () => (open.traceSharing.isShared ? MEMBERS_APART_MS : 0),
-        begin: (listener) => open.traceSharing.watch(listener),
-        pause: () => open.traceSharing.watch(null),
+        begin: (listener) => open.traceSharing.setTraceListener(listener),
+        pause: () => open.traceSharing.setTraceListener(null),
         act: () => undefined,
-        end: async () => open.traceSharing.watch(null),
+        end: async () => open.traceSharing.setTraceListener(null),
       }),
       message,
     );

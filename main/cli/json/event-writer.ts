@@ -143,7 +143,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       const { kind, ...fields } = event;
       return JSON.stringify({ event: kind, ...fields, person: selfOf(event) });
     }
-    case 'provisional':
+    case 'pending':
       return provisionalLine(event.message);
     case 'status': {
       // Every field of PeerStatus is published: a new one needs no change here.

@@ -52,7 +52,7 @@ test.each<[string, Message, object]>([
     quit: () => undefined,
     fork: () => false,
   });
-  machine.show({ kind: 'provisional', message: pendingMessageOf(said, 3, () => true) });
+  machine.show({ kind: 'pending', message: pendingMessageOf(said, 3, () => true) });
   const by = { author: keyOf(1), person: keyOf(1) };
   const waits = { event: 'provisional', message: idOf(2), ...by, n: 3, text: null };
   expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });

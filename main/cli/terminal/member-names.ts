@@ -1,5 +1,6 @@
 /** Display names of the members, by peer id and by public key, sanitised for the terminal. */
 import type { MemberEntry, MemberView, PeerId, PeerKey } from '../../../shared/model.ts';
+import { defaultNameOf } from '../../../shared/names.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
 export class TerminalNames {
@@ -33,7 +34,7 @@ export class TerminalNames {
   }
 
   ofId(id: PeerId): string {
-    return this.find(id) ?? `peer_${id}`;
+    return this.find(id) ?? defaultNameOf(id);
   }
 
   idOf(key: PeerKey): PeerId | undefined {

@@ -23,7 +23,7 @@ export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which 
 export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
   '/invite': invite,
   '/code': async (peer) => {
-    const made = await peer.membership.makeCode();
+    const made = await peer.membership.makeJoinCode();
     if (!made.ok) return [errorLine(made.error)];
     const { address, code } = made.value;
     return [printable(`-- for one person, within ten minutes: --seed ${address} --code ${code}`)];

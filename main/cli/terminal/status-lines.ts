@@ -1,6 +1,6 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
 import type { MemberEntry, PeerStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
-import { displayNamesOf, plainName } from '../../../shared/names.ts';
+import { defaultNameOf, displayNamesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
@@ -58,7 +58,9 @@ function namedIn({ members }: PeerStatus): (id: PeerId) => string {
   return (id) => {
     const member = members.find((one) => one.id === id);
     const name = member && names.get(member.key);
-    return name === undefined || name === `peer_${id}` ? String(id) : `${id} (${printable(name)})`;
+    return name === undefined || name === defaultNameOf(id)
+      ? String(id)
+      : `${id} (${printable(name)})`;
   };
 }
 

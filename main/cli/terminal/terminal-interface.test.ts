@@ -169,7 +169,7 @@ describe('a message', () => {
 
   test('that is final soon appears once', () => {
     terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
-    terminal.show({ kind: 'provisional', message: waiting(1) });
+    terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(249);
     terminal.showFinal(final(1));
     vi.advanceTimersByTime(10_000);
@@ -179,7 +179,7 @@ describe('a message', () => {
   test('that stays pending is marked once, and printed again with its number', () => {
     terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
     vi.advanceTimersByTime(250);
-    terminal.show({ kind: 'provisional', message: waiting(1) });
+    terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(10_000);
     terminal.showFinal(final(1));
     expect(printed).toEqual(['#… somebody: text 1 (not final yet)', '#1 somebody: text 1']);

@@ -43,7 +43,7 @@ export class TerminalInterface implements HeadlessInterface {
       case 'mail-deliveries':
         this.#mailbox.onDeliveries(event.deliveries);
         return;
-      case 'provisional':
+      case 'pending':
         this.#transcript.printPendingLater(event.message);
         return;
       case 'status':

@@ -93,7 +93,7 @@ export class CommitDispatcher {
   applyDetached(message: Message): void {
     const { history, lifecycle } = this.#deps;
     this.#applyPending(message, 'live');
-    lifecycle.emit({ kind: 'provisional', message: history.describeDetached(message) });
+    lifecycle.emit({ kind: 'pending', message: history.describeDetached(message) });
   }
 
   #applyPending(message: Message, source: Source): void {
@@ -179,7 +179,7 @@ export class CommitDispatcher {
         additions.apply(event.message);
         const n = event.kind === 'mailed' ? null : event.n;
         const message = history.describe(event.message, n);
-        lifecycle.emit({ kind: 'provisional', message });
+        lifecycle.emit({ kind: 'pending', message });
         return;
       }
       case 'detached':

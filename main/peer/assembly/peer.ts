@@ -136,10 +136,10 @@ export class Peer {
   }
 
   /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
-  watch(onTrace: PeerTraceListener | null): void {
+  setTraceListener(onTrace: PeerTraceListener | null): void {
     const { core, network, status } = this.#components;
     const namesOf = status.extend.bind(status);
-    core.watch(onTrace && new Tracer({ self: () => network.member, namesOf, onTrace }));
+    core.setTracer(onTrace && new Tracer({ self: () => network.member, namesOf, onTrace }));
   }
 
   /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */

@@ -70,7 +70,7 @@ export class EventTranslator {
   onEvent(event: Exclude<ContentEvent, { kind: 'status' }>): void {
     switch (event.kind) {
       case 'accepted':
-      case 'provisional':
+      case 'pending':
         this.#onPending(event);
         return;
       case 'mail-deliveries':
@@ -87,7 +87,7 @@ export class EventTranslator {
     }
   }
 
-  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'provisional' }>): void {
+  #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
     const { author, id, n } = event.message;
     if (n !== null) this.#noteAuthors([event.message]);
     this.#noteLastSeen([event.message]);

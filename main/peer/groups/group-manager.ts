@@ -168,7 +168,7 @@ export class GroupManager {
   renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
     const group = this.get(join.ref);
     if (group?.phase.kind !== 'joining') return null;
-    return group.opener.leave().then(() => {
+    return group.opener.stopPeer().then(() => {
       if (this.#ended || this.get(join.ref) === null) return ok(null);
       this.#options.store.rememberJoin(join);
       return group.opener.open(resumeJoinParams(join));
@@ -195,7 +195,7 @@ export class GroupManager {
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
     for (const listener of this.#listeners) listener.onRemoved(group.ref);
-    await group.opener.leave(how);
+    await group.opener.stopPeer(how);
     this.#unlisted.delete(group);
   }
 
@@ -234,7 +234,7 @@ export class GroupManager {
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
-    await Promise.all(all.map((group) => group.opener.leave()));
+    await Promise.all(all.map((group) => group.opener.stopPeer()));
   }
 
   #newGroup(ref: GroupRef): GroupSession {

@@ -120,7 +120,7 @@ async function openPeerHandle(
     sendPresence: ({ kind }, to) => story.push(`${number} sends ${kind} to ${to ?? 'all'}`),
     status: () => status,
     diagnose: () => Promise.resolve([]),
-    watch: () => {},
+    setTraceListener: () => {},
     leave: end,
     close: end,
   });

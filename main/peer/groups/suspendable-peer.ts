@@ -129,9 +129,9 @@ class SuspendablePeer implements PeerHandle {
     return this.#suspension === null ? status : disconnectedStatus(status);
   }
 
-  watch(listener: PeerTraceListener | null): void {
+  setTraceListener(listener: PeerTraceListener | null): void {
     this.#traceListener = listener;
-    this.#peer.watch(listener);
+    this.#peer.setTraceListener(listener);
   }
 
   async leave(how?: LeaveMode): Promise<void> {
@@ -171,7 +171,7 @@ class SuspendablePeer implements PeerHandle {
       const opened = await this.#deps.reopen();
       if (opened.ok) {
         this.#peer = opened.value;
-        if (this.#traceListener !== null) this.#peer.watch(this.#traceListener);
+        if (this.#traceListener !== null) this.#peer.setTraceListener(this.#traceListener);
         this.#endSuspension();
         return;
       }

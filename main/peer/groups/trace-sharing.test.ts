@@ -35,7 +35,7 @@ function pair() {
         ...statusAt(0),
         peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],
       }),
-      watch: (onTrace) => {
+      setTraceListener: (onTrace) => {
         witnesses[at] = onTrace;
         onTrace?.([{ at: 0, peer: at + 1, kind: 'thaws' }]);
       },
@@ -55,7 +55,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   const look = (told: readonly ReportedTraceEvent[]): void => {
     for (const { kind, peer } of told) seen.push([peer, kind]);
   };
-  ada.watch(look);
+  ada.setTraceListener(look);
   write(1, 'nobody may see this');
   vi.advanceTimersByTime(1_000);
   expect([seen, ben.seenBy]).toEqual([[[1, 'thaws']], []]);
@@ -75,7 +75,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   ben.applySettings();
   vi.advanceTimersByTime(3_000);
   expect(seen.at(-1)).toEqual([2, 'hushes']);
-  ada.watch(null);
+  ada.setTraceListener(null);
   expect(ben.seenBy).toEqual([]);
 });
 
@@ -84,7 +84,7 @@ test('a member that sends too many events, or future ones, cannot exhaust memory
   const [ada] = apps as [TraceSharing, TraceSharing];
   let letters = 0;
   let latest = -Infinity;
-  ada.watch((told) => {
+  ada.setTraceListener((told) => {
     letters += JSON.stringify(told).length;
     latest = Math.max(latest, ...told.map(({ at }) => at));
   });
@@ -94,5 +94,5 @@ test('a member that sends too many events, or future ones, cannot exhaust memory
     ada.receive('ben', { kind: 'trace-events', at: monotonicNow(), eventsJson });
   expect(latest).toBeLessThanOrEqual(monotonicNow());
   expect(letters).toBeLessThan(70_000_000);
-  ada.watch(null);
+  ada.setTraceListener(null);
 });

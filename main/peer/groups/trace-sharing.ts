@@ -31,7 +31,7 @@ const SHARING_EXPIRY_MS = 2_000;
  */
 const RECEIVED_CHARS_MAX = 64_000_000;
 
-type Node = Pick<Peer, 'sendPresence' | 'status' | 'watch'>;
+type Node = Pick<Peer, 'sendPresence' | 'status' | 'setTraceListener'>;
 
 export interface TraceSharingOptions {
   readonly isAllowed: () => boolean;
@@ -73,11 +73,11 @@ export class TraceSharing {
   /** Sets the group's running peer; null if there is none. */
   attach(peer: Node | null): void {
     this.#peer = peer;
-    this.#watch('everybody');
+    this.#updateTracing('everybody');
   }
 
   /** Subscribes the inspector to trace events; null unsubscribes. */
-  watch(listener: PeerTraceListener | null): void {
+  setTraceListener(listener: PeerTraceListener | null): void {
     this.#window = listener;
     this.#receivedChars = 0;
     this.#behind.clear();
@@ -85,12 +85,12 @@ export class TraceSharing {
     this.#renewTimer =
       listener === null ? null : setInterval(() => this.#subscribe(true), RENEW_MS);
     this.#subscribe(listener !== null);
-    this.#watch('window');
+    this.#updateTracing('window');
   }
 
   /** Applies changed settings. */
   applySettings(): void {
-    this.#watch('members');
+    this.#updateTracing('members');
     this.#options.changed();
   }
 
@@ -112,7 +112,7 @@ export class TraceSharing {
       this.#members.set(who, runtime.unref(setTimeout(stop, SUBSCRIPTION_MS)));
     } else this.#members.delete(who);
     if ((timer === undefined) !== isSubscribed) return;
-    this.#watch('members');
+    this.#updateTracing('members');
     this.#options.changed();
   }
 
@@ -120,17 +120,17 @@ export class TraceSharing {
    * Resubscribes to the peer when the watchers change. The peer then emits its initial state, which the inspector skips
    * if only the members changed.
    */
-  #watch(changed: 'window' | 'members' | 'everybody'): void {
+  #updateTracing(changed: 'window' | 'members' | 'everybody'): void {
     const isShared = this.seenBy.length > 0;
     this.#unsent = [];
     if (this.#sendTimer !== null) clearInterval(this.#sendTimer);
     this.#sendTimer = isShared ? setInterval(() => this.#sendBatch(), SEND_MS) : null;
     if (this.#window === null && !isShared) {
-      this.#peer?.watch(null);
+      this.#peer?.setTraceListener(null);
       return;
     }
     let isBeginning = true;
-    this.#peer?.watch((events) => {
+    this.#peer?.setTraceListener((events) => {
       if (!isBeginning || changed !== 'members') this.#window?.(events);
       if (isShared) this.#unsent.push(...events.map(shortened));
     });

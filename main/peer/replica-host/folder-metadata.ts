@@ -4,6 +4,7 @@
  * start.
  */
 import type { PeerError, PeerId } from '../../../shared/model.ts';
+import { defaultNameOf } from '../../../shared/names.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hasDhtAddress } from '../addresses.ts';
@@ -37,7 +38,7 @@ export function metadataFor(
   return ok({
     selfId,
     privateKey: stored?.privateKey ?? createIdentity().privateKey,
-    name: name ?? stored?.name ?? `peer_${selfId}`,
+    name: name ?? stored?.name ?? defaultNameOf(selfId),
     host: host ?? stored?.host ?? DEFAULT_HOST,
     port: port === 0 ? (keptPort ?? 0) : (port ?? keptPort ?? DEFAULT_PORT),
     anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(hasDhtAddress)),

@@ -49,7 +49,7 @@ export interface ProjectorSource extends ViewSource {
 }
 
 export interface ProjectorHandlers {
-  /** Requests final entries from this seq on, to be passed to {@link Projector.take}. */
+  /** Requests final entries from this seq on, to be passed to {@link Projector.applyChunk}. */
   readonly requestEntries: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */

@@ -11,15 +11,15 @@ import './join-code.css';
 const SECOND_MS = 1_000;
 
 export function JoinByAddress() {
-  const { makeCode } = useActions();
+  const { makeJoinCode } = useActions();
   const title = useId();
   const [code, setCode] = useState<JoinCode | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const make = useCallback(async () => {
-    const made = await makeCode();
+    const made = await makeJoinCode();
     setCode(made.ok ? made.value : null);
     setProblem(made.ok ? null : made.error.message);
-  }, [makeCode]);
+  }, [makeJoinCode]);
   useEffect(() => void make(), [make]);
   return (
     <section className="join-code" aria-labelledby={title}>

@@ -35,11 +35,11 @@ function isOffered({ app: { devices, groups, recovery } }: ChatState): boolean {
 
 /** Offers a recovery file while the user has only this device. */
 export function RecoveryOffer() {
-  const { dismissRecoveryNote, openDialog } = useActions();
+  const { dismissRecoveryNotice, openDialog } = useActions();
   if (!useChat(isOffered)) return null;
   return (
     <Banner kind="recovery">
-      <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNote({ note: 'offer' })}>
+      <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
         {t.recovery.offer}{' '}
         <button
           type="button"
@@ -55,7 +55,7 @@ export function RecoveryOffer() {
 
 /** Names the groups that have refused a restore. They leave no card in the list. */
 export function RestoreRefusal() {
-  const { dismissRecoveryNote } = useActions();
+  const { dismissRecoveryNotice } = useActions();
   const refused = useChat(({ app }) => app.recovery?.refused);
   if (refused === undefined || refused.length === 0) return null;
   return (
@@ -63,7 +63,7 @@ export function RestoreRefusal() {
       <div className="notice asker" role="alert">
         <TriangleAlert size={16} aria-hidden />
         <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
-        <DismissButton onClick={() => void dismissRecoveryNote({ note: 'refused' })} />
+        <DismissButton onClick={() => void dismissRecoveryNotice({ note: 'refused' })} />
       </div>
     </Banner>
   );

@@ -102,7 +102,7 @@ test('“Invite” shows address and code at once; a used code names the new mem
   came('c0'.repeat(32));
   await within(part).findByText('Dmitri has joined with this code.');
   await userEvent.click(within(part).getByRole('button', { name: 'Make a new code' }));
-  await waitFor(() => expect(asked(fake, 'makeCode')).toHaveLength(2));
+  await waitFor(() => expect(asked(fake, 'makeJoinCode')).toHaveLength(2));
 });
 
 test('hovering over #14 after #9 explains the gap', async () => {

@@ -51,7 +51,7 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
         peer.membership.revokeInvite({ invite }, correlationId),
     ),
     code: fieldlessCommand((context) =>
-      replyWith('code', context.peer.membership.makeCode(), context),
+      replyWith('code', context.peer.membership.makeJoinCode(), context),
     ),
     'group-code': fieldlessCommand(({ events, peer, correlationId }) =>
       events.reply('group-code', peer.membership.safetyNumber(), correlationId),

@@ -5,22 +5,18 @@
  */
 import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
-import {
-  type FormError,
-  type GroupPhase,
-  type GroupRef,
-  type PeerProfile,
-  type JoiningPhase,
-  leadsToWrongHost,
+import type {
+  FormError,
+  GroupPhase,
+  GroupRef,
+  PeerProfile,
 } from '../../../../shared/ipc/contract.ts';
-import { hasUsableRelay } from '../../../../shared/mailbox/reach.ts';
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../../shared/model.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
-import { hasDhtAddress } from '../../addresses.ts';
 import type { EarlyStore } from '../../replica-host/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../../replica-host/membership/fork.ts';
 import { randomJoinerId } from '../../replica-host/membership/ids.ts';
@@ -31,8 +27,6 @@ import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
 import {
   inviteHasRelays,
-  inviteSeeds,
-  inviteSummary,
   type OpenParams,
   prefillOf,
   type ReopenOverrides,
@@ -42,8 +36,9 @@ import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { OpenGroup } from '../open/open-group.ts';
-import { mostPromisingOf, warningText } from '../error-text.ts';
+import { warningText } from '../error-text.ts';
 import { formErrorFor } from './form-errors.ts';
+import { JoinProgress } from './join-progress.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 export interface GroupOpenerOptions {
@@ -116,23 +111,8 @@ export interface OpeningAttempt {
   isShown: boolean;
   /** A fatal error that the peer reported while it was starting. */
   earlyError: PeerError | null;
-  /** Why joining makes no progress. */
-  obstacle: Obstacle;
-  /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
-  ban: Obstacle | null;
-  /** The state of the join request in the mailbox; null if the join does not use the mailbox. */
-  mail: MailRequestState;
-  teaser: JoiningPhase['teaser'];
-  /** The last UNREACHABLE warning for each address. */
-  readonly unreachable: Map<string, PeerError>;
+  readonly joinProgress: JoinProgress;
 }
-
-type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
-
-type Obstacle = Pick<
-  Extract<GroupPhase, { kind: 'joining' }>,
-  'notice' | 'deadEnd' | 'isLocalProblem'
->;
 
 /** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
 const LEAVE_MAX_MS = 3_500;
@@ -197,11 +177,7 @@ export class GroupOpener {
       failed: false,
       isShown: false,
       earlyError: null,
-      obstacle: { notice: null },
-      ban: null,
-      mail: null,
-      teaser: undefined,
-      unreachable: new Map(),
+      joinProgress: new JoinProgress(params),
     };
     this.#attempt = attempt;
     this.#failure = null;
@@ -221,7 +197,7 @@ export class GroupOpener {
 
   /** Opens a stored group, after stopping its peer if that runs. */
   async reopen(asked: ReopenOverrides = {}): Promise<Result<null, FormError>> {
-    await this.leave();
+    await this.stopPeer();
     const stored = this.#stored();
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
@@ -233,7 +209,7 @@ export class GroupOpener {
    * Stops the peer with `Peer.leave`, gracefully if the others answer in time. Also waits for peers that are
    * still starting or closing.
    */
-  async leave(how?: LeaveMode): Promise<void> {
+  async stopPeer(how?: LeaveMode): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
     await this.#untilEnded(this.#stopPeerOf(attempt, how));
@@ -302,9 +278,8 @@ export class GroupOpener {
     if (attempt.earlyError !== null) return this.#onEnd(attempt, attempt.earlyError);
     if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
     else {
-      const { mailbox } = attempt.peer.status();
-      [attempt.mail, attempt.teaser] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-      this.#becomeJoining(attempt);
+      attempt.joinProgress.applyMailboxStatus(attempt.peer.status().mailbox);
+      this.#setPhase(attempt.joinProgress.phase);
     }
     return ok(null);
   }
@@ -315,21 +290,12 @@ export class GroupOpener {
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
-  #becomeJoining({ ban, mail, obstacle, params, teaser }: OpeningAttempt): void {
-    const { inviteLink, target } = params;
-    const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
-    // While the request goes by mail, unreachable members are no obstacle.
-    const progress =
-      ban ?? (mail === null ? obstacle : { notice: null, mail, ...(teaser && { teaser }) });
-    this.#setPhase({ kind: 'joining', target, ...invited, ...progress });
-  }
-
-  #onMailboxStatus(attempt: OpeningAttempt, mailbox: MailboxStatus | undefined): void {
-    if (this.#phase.kind !== 'joining' || attempt.ready !== null) return;
-    const [mail, teaser] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-    if (mail === attempt.mail && teaser === attempt.teaser) return;
-    [attempt.mail, attempt.teaser] = [mail, teaser];
-    this.#becomeJoining(attempt);
+  #onMailboxStatus(
+    { joinProgress, ready }: OpeningAttempt,
+    mailbox: MailboxStatus | undefined,
+  ): void {
+    if (this.#phase.kind !== 'joining' || ready !== null) return;
+    if (joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
@@ -361,7 +327,7 @@ export class GroupOpener {
 
   #onWarning(attempt: OpeningAttempt, error: PeerError): void {
     if (this.#phase.kind !== 'open') {
-      this.#onObstacle(attempt, error);
+      this.#onWarningBeforeOpen(attempt, error);
       return;
     }
     // The invite dialog shows this where it matters, and users who are offline know it anyway.
@@ -376,29 +342,11 @@ export class GroupOpener {
     this.#listener.onWarning(payload);
   }
 
-  /** Handles a warning that arrives before the group is open. */
-  #onObstacle(attempt: OpeningAttempt, error: PeerError): void {
-    if (error.code === 'UNREACHABLE') {
-      // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
-      if (
-        leadsToWrongHost(error.deadEnd) &&
-        inviteSeeds(attempt.params.inviteLink).some(hasDhtAddress)
-      )
-        return;
-      attempt.unreachable.set(error.about ?? '', error);
-      const likeliest = mostPromisingOf(attempt.unreachable.values()) ?? error;
-      const { deadEnd } = likeliest;
-      attempt.obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
-    } else if (error.code === 'BROWSERS_FORBIDDEN') {
-      attempt.ban = { notice: warningText(error), isLocalProblem: true };
-    } else if (['BLOCKED', 'INCOMPLETE'].includes(error.code)) {
-      attempt.obstacle = { notice: warningText(error), isLocalProblem: true };
-    } else {
-      // Clock skew still matters once the group is open.
-      if (error.code === 'CLOCK') this.#reportError(error);
-      return;
-    }
-    if (this.#phase.kind === 'joining') this.#becomeJoining(attempt);
+  #onWarningBeforeOpen({ joinProgress }: OpeningAttempt, error: PeerError): void {
+    // Clock skew still matters once the group is open.
+    if (error.code === 'CLOCK') this.#reportError(error);
+    if (joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
+      this.#setPhase(joinProgress.phase);
   }
 
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
@@ -530,14 +478,6 @@ export class GroupOpener {
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
     if (this.#stored() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }
-}
-
-function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
-  if (mailbox?.state !== 'joining') return null;
-  if (mailbox.isRequestRefused === true) return 'refused';
-  if (mailbox.isRequestPosted === true)
-    return mailbox.isUnanswered === true ? 'posted' : 'checking';
-  return hasUsableRelay(mailbox) ? 'posting' : null;
 }
 
 /** The initial settings of a new group. */

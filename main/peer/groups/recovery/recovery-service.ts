@@ -111,7 +111,7 @@ export class RecoveryService {
     return null;
   }
 
-  async dismissRecoveryNote({ note }: Args<'dismissRecoveryNote'>): Promise<null> {
+  async dismissRecoveryNotice({ note }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.#reconciler.command(() => {
       if (note === 'offer') this.#store.data.isOfferDismissed = true;
       else this.#store.data.refused = [];

@@ -129,7 +129,7 @@ export class FakePeer {
       sendPresence: (presence) => this.shown.push(presence),
       status: () => this.status(this.stored.length),
       diagnose: () => Promise.resolve([]),
-      watch: () => {},
+      setTraceListener: () => {},
       leave: end,
       close: end,
     });
@@ -198,7 +198,7 @@ export function fakeMembership(link: () => string): Peer['membership'] {
     rejoinLink: link,
     makeInvite: async (terms) => ok({ ...invite, ...terms, link: link() }),
     revokeInvite: async () => done,
-    makeCode: async () =>
+    makeJoinCode: async () =>
       ok({ key: 'c0'.repeat(32), code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
     removeMember: async () => done,
     appoint: async () => done,

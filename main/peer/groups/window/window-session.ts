@@ -220,7 +220,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     }
     this.#selected = ref;
     this.#invitation = invitation;
-    this.#watch();
+    this.#updatePolling();
     if (ref === null) {
       void this.startScreen.propose();
     } else {
@@ -249,7 +249,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.#isVisible = isVisible;
     // Timers stand still in a frozen page, so a mute may have ended meanwhile.
     if (isVisible) this.onGroupsChanged();
-    this.#watch();
+    this.#updatePolling();
   }
 
   /**
@@ -303,7 +303,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   /** Polls the selected group's status while the window is visible. */
-  #watch(): void {
+  #updatePolling(): void {
     if (this.#isVisible && this.#selected !== null) this.#poller.start();
     else this.#poller.stop();
   }

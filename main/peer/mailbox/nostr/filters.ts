@@ -3,7 +3,7 @@ import { EPHEMERAL_KIND, type NostrFilter, STORED_KIND } from './event.ts';
 import type { KeyField } from './subscriber.ts';
 
 const KINDS = [STORED_KIND, EPHEMERAL_KIND];
-/** nostream's limit. */
+/** The relay software nostream accepts no more filters in one request. */
 const FILTERS_PER_REQUEST = 10;
 /** 500 keys are 34 kB of JSON. khatru's SQL stores allow 10 tag values in a filter. */
 const KEYS_PER_FILTER: Readonly<Record<KeyField, number>> = { authors: 500, '#t': 10 };

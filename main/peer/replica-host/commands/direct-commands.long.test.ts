@@ -27,7 +27,7 @@ test('a direct chat admits one person by its one invite, and has no admin, not e
   for (const { peer } of [ada, ben]) {
     expect(peer.status().members.map(({ admin }) => admin)).toEqual([undefined, undefined]);
     expect((await peer.membership.makeInvite({ until: 0, uses: 1 })).ok).toBe(false);
-    expect((await peer.membership.makeCode()).ok).toBe(false);
+    expect((await peer.membership.makeJoinCode()).ok).toBe(false);
   }
   expect(await refusalOf(ben.peer.membership.rejoinLink() ?? '')).toMatch(
     /does not let this peer in/,

@@ -11,10 +11,11 @@ import {
   type JoinCode,
   type MemberEntry,
   type PeerError,
-  type PeerKey,
+  type InviteKey,
   type PersonKey,
   type SendOutcome,
 } from '../../../../shared/model.ts';
+import { defaultNameOf } from '../../../../shared/names.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
@@ -70,7 +71,7 @@ export interface MembershipCommandsDeps {
 }
 
 interface Removal {
-  readonly who: PeerKey;
+  readonly who: PersonKey;
   readonly endsInvites?: boolean | undefined;
 }
 
@@ -124,7 +125,7 @@ export class MembershipCommands implements MembershipHandlers {
 
   /** Only the invite's maker and admins may revoke it. */
   revokeInvite(
-    { invite: key }: { readonly invite: PeerKey },
+    { invite: key }: { readonly invite: InviteKey },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
@@ -137,7 +138,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
-  async makeCode(): Promise<Result<JoinCode, PeerError>> {
+  async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.listenBeyondLoopback();
@@ -147,7 +148,7 @@ export class MembershipCommands implements MembershipHandlers {
         ...NOT_READY,
         message: 'This peer is not listening, so nobody could use a code.',
       });
-    return ok({ ...(await admission.makeCode(identity)), address: listening.address });
+    return ok({ ...(await admission.makeJoinCode(identity)), address: listening.address });
   }
 
   /** For admins. `endsInvites` also revokes all open invites. */
@@ -179,7 +180,7 @@ export class MembershipCommands implements MembershipHandlers {
    * A removed member could rejoin under a new key with the invite that it used, or with any other link that it has
    * seen. Its own invites end with the removal.
    */
-  #revokeInvitesOf(who: PeerKey, all: boolean): void {
+  #revokeInvitesOf(who: PersonKey, all: boolean): void {
     const roster = this.#deps.group.roster;
     const usedInvite = roster?.admittedDevices.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
@@ -193,7 +194,7 @@ export class MembershipCommands implements MembershipHandlers {
 
   /** Grants or revokes admin rights; for admins. */
   appoint(
-    { isAdmin, who }: { readonly who: PeerKey; readonly isAdmin: boolean },
+    { isAdmin, who }: { readonly who: PersonKey; readonly isAdmin: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
@@ -225,12 +226,12 @@ export class MembershipCommands implements MembershipHandlers {
     return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
   }
 
-  #mayRemoveOrDemote(who: PeerKey): boolean {
+  #mayRemoveOrDemote(who: PersonKey): boolean {
     const { group, identity } = this.#deps;
     return group.roster?.mayRemoveOrDemote(identity.publicKey, who) === true;
   }
 
-  #isMember(who: PeerKey): boolean {
+  #isMember(who: PersonKey): boolean {
     return this.#deps.group.roster?.hasPersonOf(who) === true;
   }
 
@@ -266,7 +267,7 @@ export class MembershipCommands implements MembershipHandlers {
 function peopleIn(members: readonly MemberEntry[], inviter: PersonKey): InvitePeople | null {
   const persons = personsOf(members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
   const names = persons
-    .filter(({ id, name }) => name !== `peer_${id}`)
+    .filter(({ id, name }) => name !== defaultNameOf(id))
     .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))
     .map(({ name }) => name);
   return invitePeople(persons.length, names);

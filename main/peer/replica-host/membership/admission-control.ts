@@ -210,7 +210,7 @@ export class AdmissionControl {
   }
 
   /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
-  async makeCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
+  async makeJoinCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
     const code = createJoinCode();
     const { knock, privateKey } = await deriveJoinCodeKeys(parseJoinCode(code) as string);
     const terms = {

@@ -88,7 +88,7 @@ export class CoreRunner {
   }
 
   /** Starts tracing the replica's inputs and outputs; null stops it. */
-  watch(tracer: Tracer | null): void {
+  setTracer(tracer: Tracer | null): void {
     this.#tracer = tracer;
     if (this.#replica !== null) tracer?.begin(this.#replica);
   }
