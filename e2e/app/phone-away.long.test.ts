@@ -172,3 +172,32 @@ test('a hidden page sends what it has, disconnects, and catches up when it is sh
   await expect.poll(() => shownTexts(phone)).toEqual(await finalTexts(ada));
   expect(phone.app.complaints).toEqual([]);
 });
+
+test('the chat opens at its first unread message, also if a few long ones arrive by mail', async () => {
+  const { ada, url } = await groupOnSite(launcher);
+  const phone = await Phone.open(launcher, url);
+  const { page } = phone.app;
+  await phone.accept('Mia');
+  await phone.app.untilOpen();
+  await phone.say('Hello');
+  await expect.poll(() => finalTexts(ada)).toEqual(['Hello']);
+  const home = page.url();
+  for (const day of ['Monday', 'Tuesday']) {
+    await expect.poll(() => page.title()).not.toMatch(/\(\d/);
+    await phone.hide(true);
+    await page.goto('about:blank');
+    for (let item = 1; item <= 9; item++)
+      await ada.messages.sendText({ text: `${day} ${item}\nhas\nfour\nlines` });
+    await ada.mailbox.flush();
+    await page.goto(home);
+    const toLatest = page.getByRole('button', { name: t.groups.unread(9) });
+    await toLatest.waitFor();
+    await page.locator('.list[data-still="true"]').waitFor();
+    const [list, first] = await Promise.all(
+      ['.list', '.divider-fresh'].map((one) => page.locator(one).boundingBox()),
+    );
+    expect(first.y - list.y).toBeGreaterThanOrEqual(0);
+    expect(first.y - list.y).toBeLessThan(100);
+    await phone.tap(toLatest);
+  }
+});

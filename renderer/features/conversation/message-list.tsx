@@ -328,9 +328,8 @@ function useScrollEffects(
   const missedAt = missed === null ? length : Math.max(0, missed - band.from);
   const isEndBand = band.to === null;
   const showsEnd = useCallback(
-    () =>
-      isEndBand && scroller.current !== null && distanceFromEnd(scroller.current) <= END_THRESHOLD,
-    [isEndBand, scroller],
+    () => isEndBand && scroller.current !== null && isNearEnd(scroller.current, virtualizer),
+    [isEndBand, scroller, virtualizer],
   );
   const isPinned = useScrollPin(scroller, jumping, () => setWanted(null));
   const isTyping = useIsTyping();
@@ -565,7 +564,7 @@ function useStickToEnd(
     const element = scroller.current;
     if (element === null) return;
     if (isPinned.current) restoreScroll();
-    else if (!keeps.current) setAtEnd(isEndBand && distanceFromEnd(element) <= END_THRESHOLD);
+    else if (!keeps.current) setAtEnd(isEndBand && isNearEnd(element, virtualizer));
     else if (!virtualizer.isAtEnd(1)) restoreScroll();
   }, [restoreScroll, isPinned, isEndBand, scroller, setAtEnd, virtualizer]);
 
@@ -591,7 +590,7 @@ function useStickToEnd(
     if (element === null) return;
     top.current = element.scrollTop;
     // Read the element directly: this handler may run before the virtualizer's.
-    const isThere = isEndBand && distanceFromEnd(element) <= END_THRESHOLD;
+    const isThere = isEndBand && isNearEnd(element, virtualizer);
     // Zooming in also reduces `scrollTop` for the same position.
     const isByReader = top.current < before && zoom.current === devicePixelRatio;
     zoom.current = devicePixelRatio;
@@ -599,9 +598,11 @@ function useStickToEnd(
     if (keeps.current && isEndBand && !isThere && !isByReader) return;
     keeps.current = isThere;
     setAtEnd(isThere);
-  }, [isEndBand, scroller, setAtEnd]);
+  }, [isEndBand, scroller, setAtEnd, virtualizer]);
 }
 
-function distanceFromEnd(element: HTMLElement): number {
-  return element.scrollHeight - element.clientHeight - element.scrollTop;
+/** The element grows only with the render after a measurement, so new rows count with their measured heights. */
+function isNearEnd(element: HTMLElement, virtualizer: RowVirtualizer): boolean {
+  const height = Math.max(element.scrollHeight, virtualizer.getTotalSize());
+  return height - element.clientHeight - element.scrollTop <= END_THRESHOLD;
 }
