@@ -170,6 +170,19 @@ test('a push that fails for one phone is tried three more times', () => {
   expect(rings).toEqual([0, 3, 33, 153].map((at) => `${at} hi ×1`));
 });
 
+test.each([
+  ['stops', true, undefined],
+  ['is a hidden page', false, true],
+])('a throttled text rings at once if its sender %s', (_, isStopping, mayFreeze) => {
+  const { ada, now, pass, say } = group();
+  say(ada, 'morning');
+  pass(10);
+  say(ada, 'the hike is off');
+  expect(ada.takeDue(now, isStopping, mayFreeze)).toMatchObject([
+    { shown: { text: 'the hike is off' } },
+  ]);
+});
+
 test('an alert for one device rings at once when the peer stops', () => {
   const { ada, now } = group();
   const alert = { kind: 'admission', id: '00000007', isValid: () => true };

@@ -13,7 +13,7 @@ import type { Subscription } from './subscription.ts';
 
 /**
  * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next
- * push, or for a trailing push once no message has arrived for this long.
+ * push, or for a trailing push once no message has arrived for this long or their sender goes away.
  */
 const QUIET_MS = 30_000;
 /**
@@ -249,10 +249,10 @@ export class Ringer {
   }
 
   /**
-   * Removes and returns the rings that are due. With `isStopping`, all delays are skipped except the {@link QUIET_MS} before a trailing
-   * ring.
+   * Removes and returns the rings that are due. With `isStopping`, all delays are skipped. With `mayFreeze`, as in a hidden page, only the
+   * wait before a trailing ring is.
    */
-  takeDue(now: Now, isStopping: boolean): readonly Ring[] {
+  takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly Ring[] {
     const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
     const rings: Ring[] = [];
     for (const [key, batch] of this.#batches) {
@@ -273,10 +273,10 @@ export class Ringer {
       const isTrailing = isThrottled && mention === undefined;
       const dueAt = Math.max(
         notBefore,
+        isTrailing && !mayFreeze ? lastAt + QUIET_MS : 0,
         subscriber.isOnlineElsewhere ? firstAt + OTHER_DEVICE_GRACE_MS : 0,
       );
-      if (isTrailing ? now.monotonic < lastAt + QUIET_MS : now.monotonic < dueAt && !isStopping)
-        continue;
+      if (now.monotonic < dueAt && !isStopping) continue;
       this.#batches.delete(key);
       // A trailing push starts no throttle, because the first message after a quiet period must always trigger a notification.
       if (newest.kind === 'text' && !isTrailing)

@@ -60,6 +60,7 @@ export class PushSender implements Ringing {
   readonly doorbells: Doorbells;
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
+  readonly #isPageHidden: () => boolean;
   readonly #wakeMailbox: () => void;
   readonly #records: PushRecordTracker;
   readonly #subscribers: Subscribers;
@@ -70,11 +71,13 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, { roster, state: { data: mail }, wake }: RingingHost) {
+  constructor(deps: PushSenderDeps, { roster, state, wake }: RingingHost) {
+    const { data: mail, machine } = state;
     const { identity, lifecycle, log, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;
     this.#mail = mail;
+    this.#isPageHidden = () => machine.pacing.isPageHidden;
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, log);
     this.#records = new PushRecordTracker(deps);
@@ -206,7 +209,7 @@ export class PushSender implements Ringing {
 
   async #sendDue(isStopping: boolean): Promise<void> {
     await this.#records.resolveReplies();
-    const rings = this.#ringer.takeDue(now(), isStopping);
+    const rings = this.#ringer.takeDue(now(), isStopping, this.#isPageHidden());
     if (rings.length === 0 || this.#client === null) return;
     const outcomes = await this.#client.send(rings.map((ring) => this.#requestOf(ring)));
     const ringsWith = (...wanted: readonly PushOutcome[]): readonly Ring[] =>
