@@ -1,6 +1,5 @@
 /** The group's picture, name and description, and who may change them. */
-import { useEffect, useId, useRef, useState } from 'react';
-import { DESCRIPTION_LENGTH_MAX } from '../../../shared/group-info/limits.ts';
+import { useRef, useState } from 'react';
 import type { DescriptionView } from '../../../shared/group-info/views.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -11,19 +10,13 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { FieldError } from '../../ui/field-error.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from './avatars.tsx';
+import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
-
-/** The count of characters appears when this many are left. */
-const COUNTED_FROM = 100;
-
-/** Unsaved descriptions, so that closing the dialog loses none. */
-const drafts = new Map<GroupRef, string>();
 
 export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const { restrictInfo, run } = useActions();
@@ -80,18 +73,14 @@ function Description(props: {
 }) {
   const { description, group, mayEdit } = props;
   const by = useChat(({ status }) => authorName(status, description?.by ?? ''));
-  const [draft, setDraft] = useState(drafts.get(group));
+  const [draft, setDraft] = useDescriptionDraft(group);
   const [isUnfolded, setUnfolded] = useState(false);
   const today = useToday();
   const section = useRef<HTMLElement>(null);
 
   function change(text: string | undefined): void {
     setDraft(text);
-    if (text !== undefined) drafts.set(group, text);
-    else {
-      drafts.delete(group);
-      section.current?.closest('dialog')?.focus();
-    }
+    if (text === undefined) section.current?.closest('dialog')?.focus();
   }
 
   return (
@@ -125,65 +114,5 @@ function Description(props: {
         </>
       )}
     </section>
-  );
-}
-
-/** `onChange` gets undefined when the editing ends. */
-function DescriptionForm(props: {
-  readonly text: string;
-  readonly saved: string;
-  readonly onChange: (text: string | undefined) => void;
-}) {
-  const { onChange, saved, text } = props;
-  const { describeGroup } = useActions();
-  const [error, setError] = useState<string | null>(null);
-  const field = useRef<HTMLTextAreaElement>(null);
-  const id = useId();
-  const left = DESCRIPTION_LENGTH_MAX - Array.from(text.trim()).length;
-  useEffect(() => {
-    field.current?.focus();
-    field.current?.setSelectionRange(field.current.value.length, field.current.value.length);
-  }, []);
-
-  async function save(): Promise<void> {
-    const sent = text.trim() === saved ? null : await describeGroup({ text });
-    if (sent?.ok === false) setError(sent.error.message);
-    else onChange(undefined);
-  }
-
-  return (
-    <div className="field">
-      <label className="field-label" htmlFor={id}>
-        {t.groupInfo.description}
-      </label>
-      <textarea
-        ref={field}
-        id={id}
-        className="field-input"
-        dir="auto"
-        rows={4}
-        value={text}
-        aria-invalid={left < 0 || undefined}
-        aria-describedby={`${id}-hint`}
-        onChange={({ target }) => onChange(target.value)}
-      />
-      <p className={left < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
-        {left <= COUNTED_FROM ? t.groupInfo.remaining(left) : t.groupInfo.descriptionHint}
-      </p>
-      <FieldError message={error} />
-      <div className="dialog-actions">
-        <button type="button" className="button" onClick={() => onChange(undefined)}>
-          {t.common.cancel}
-        </button>
-        <button
-          type="button"
-          className="button button-primary"
-          disabled={left < 0}
-          onClick={() => void save()}
-        >
-          {t.common.save}
-        </button>
-      </div>
-    </div>
   );
 }

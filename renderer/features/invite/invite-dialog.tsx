@@ -10,7 +10,7 @@ import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, seedsIn, trustLineFor } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/reach.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
@@ -22,6 +22,7 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, SiteCode } from './phone-invite.tsx';
+import { TrustLine } from './trust-line.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -231,7 +232,7 @@ function CopyButton(props: {
         {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopied}
       </p>
-      <p className="field-hint">{trustLineFor(link)}</p>
+      <TrustLine link={link} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, isSiteLink, trustLineFor } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, isSiteLink } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
@@ -14,6 +14,7 @@ import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
+import { TrustLine } from './trust-line.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
@@ -72,6 +73,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
   // The Web Share API is unavailable on plain http.
   const canShare = 'share' in navigator;
   const { Icon, isCopied, share } = useShare(canShare);
+  const outcome = isCopied ? t.common.copied : t.browser.invite.notCopied;
 
   function passOn(): Promise<void> {
     onShare();
@@ -84,13 +86,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
       </button>
-      <p className="field-hint" role="status">
-        {isCopied === null
-          ? trustLineFor(link)
-          : isCopied
-            ? t.common.copied
-            : t.browser.invite.notCopied}
-      </p>
+      <TrustLine link={link} outcome={isCopied === null ? null : outcome} />
     </div>
   );
 }

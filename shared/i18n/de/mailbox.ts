@@ -107,6 +107,9 @@ export const mailbox = {
         'Sie können sofort schreiben und sehen den Chat, sobald ein Mitglied Lockstep öffnet.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
+      trustWithoutTeaser: 'Wer den Link hat, kann beitreten und alles lesen.',
+      welcome: 'Begrüßung für Gäste schreiben',
+      welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',
       privacy:

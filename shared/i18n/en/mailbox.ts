@@ -107,6 +107,9 @@ export const mailbox = {
       anyTime: 'They can write at once, and see the chat when a member next opens Lockstep.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
+      trustWithoutTeaser: 'Whoever has the link can join and read everything.',
+      welcome: 'Write a welcome for guests',
+      welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
       privacy:

@@ -1,0 +1,87 @@
+/** The editor of the group's description. */
+import { useEffect, useId, useRef, useState } from 'react';
+import { DESCRIPTION_LENGTH_MAX } from '../../../shared/group-info/limits.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
+import './dialogs.css';
+
+/** The count of characters appears when this many are left. */
+const COUNTED_FROM = 100;
+
+/** Unsaved descriptions, so that closing the dialog loses none. */
+const drafts = new Map<GroupRef, string>();
+
+/** The group's unsaved description and its setter; undefined means none. */
+export function useDescriptionDraft(group: GroupRef) {
+  const [draft, setDraft] = useState(drafts.get(group));
+
+  function change(text: string | undefined): void {
+    setDraft(text);
+    if (text === undefined) drafts.delete(group);
+    else drafts.set(group, text);
+  }
+
+  return [draft, change] as const;
+}
+
+/** `onChange` gets undefined when the editing ends. */
+export function DescriptionForm(props: {
+  readonly text: string;
+  readonly saved: string;
+  readonly onChange: (text: string | undefined) => void;
+}) {
+  const { onChange, saved, text } = props;
+  const { describeGroup } = useActions();
+  const [error, setError] = useState<string | null>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+  const left = DESCRIPTION_LENGTH_MAX - Array.from(text.trim()).length;
+  useEffect(() => {
+    field.current?.focus();
+    field.current?.setSelectionRange(field.current.value.length, field.current.value.length);
+  }, []);
+
+  async function save(): Promise<void> {
+    const sent = text.trim() === saved ? null : await describeGroup({ text });
+    if (sent?.ok === false) setError(sent.error.message);
+    else onChange(undefined);
+  }
+
+  return (
+    <div className="field description-form">
+      <label className="field-label" htmlFor={id}>
+        {t.groupInfo.description}
+      </label>
+      <textarea
+        ref={field}
+        id={id}
+        className="field-input"
+        dir="auto"
+        rows={4}
+        value={text}
+        aria-invalid={left < 0 || undefined}
+        aria-describedby={`${id}-hint`}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <p className={left < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
+        {left <= COUNTED_FROM ? t.groupInfo.remaining(left) : t.groupInfo.descriptionHint}
+      </p>
+      <FieldError message={error} />
+      <div className="dialog-actions">
+        <button type="button" className="button" onClick={() => onChange(undefined)}>
+          {t.common.cancel}
+        </button>
+        <button
+          type="button"
+          className="button button-primary"
+          disabled={left < 0}
+          onClick={() => void save()}
+        >
+          {t.common.save}
+        </button>
+      </div>
+    </div>
+  );
+}
