@@ -334,6 +334,19 @@ describe('the conversation', () => {
     expect(log.getByText(/^written yesterday, /).tagName).toBe('TIME');
   });
 
+  test('a late message has a short date, also across the new year', async () => {
+    onTestFinished(() => void vi.useRealTimers());
+    vi.useFakeTimers({ toFake: ['Date'], now: new Date(2027, 0, 1, 12) });
+    const days = [new Date(), new Date(2026, 11, 30, 21), new Date(2026, 11, 20, 21)];
+    const rows = days.map((day, i) => textRow(i + 1, { sentAt: day.getTime() }));
+    show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
+    const times = within(await screen.findByRole('log')).getAllByText(/^written /);
+    expect(times.map((time) => time.textContent)).toEqual([
+      expect.stringMatching(/^written Wed, \d+:00/),
+      expect.stringMatching(/^written (20 Dec|Dec 20), \d+:00/),
+    ]);
+  });
+
   test('dates and times update after sleeping past midnight and after a time zone change', async () => {
     onTestFinished(() => {
       vi.useRealTimers();

@@ -27,8 +27,9 @@ test.each([
 test.each([
   [new Date(2026, 10, 23, 7, 20), 'today'],
   [new Date(2026, 10, 22, 7, 20), 'yesterday'],
-  [new Date(2026, 10, 12, 7, 20), '12 November'],
-  [new Date(2025, 10, 23, 7, 20), '23 November 2025'],
+  [new Date(2026, 10, 20, 7, 20), 'Fri'],
+  [new Date(2026, 10, 12, 7, 20), '12 Nov'],
+  [new Date(2025, 10, 23, 7, 20), '23 Nov 2025'],
 ])('%s was written %s', (at, day) => {
   const words = `written ${day}, ${formatTime(at.getTime())}`;
   expect(formatWritten(at.getTime(), now)).toBe(words);

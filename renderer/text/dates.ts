@@ -81,9 +81,17 @@ export function formatMonth(at: number): string {
   return inWords(at, { month: 'long', year: 'numeric' });
 }
 
-/** “written yesterday, 07:20”, “written 12 December, 07:20”. */
+/** “written yesterday, 07:20”, “written Thu, 07:20”, “written 12 Dec, 07:20”. */
 export function formatWritten(at: number, now: number): string {
-  return t.dates.written(dayInSentence(at, now), formatTime(at));
+  return t.dates.written(briefDayInSentence(at, now), formatTime(at));
+}
+
+/** A date this close to today is clear without its year, milliseconds. */
+const YEARLESS_MS = 180 * DAY_MS;
+
+function briefDayInSentence(at: number, now: number): string {
+  if (dayOf(at) === dayOf(now) || isDayBefore(at, now)) return dayInSentence(at, now);
+  return Math.abs(now - at) < YEARLESS_MS ? formatBrief(at, now) : formatShortDay(at, now);
 }
 
 /** “07:20” on the day on which the message was written, else “yesterday, 07:20”. */
