@@ -10,6 +10,8 @@ import {
   joinedRow,
   snapshot,
   keyOf,
+  member,
+  status,
   textRow,
   textRows,
   waitingMessage,
@@ -69,4 +71,17 @@ test('announces a message when it appears, and not again when it becomes final',
   expect(said()).toBe('Ben Okafor: and hello');
   act(() => fake.emit('rows-changed', changeTo(textRow(4, { id: message.id, text: 'morning' }))));
   expect(said()).toBe('Ben Okafor: and hello');
+});
+
+test('names an author whose name arrives after the message, and ignores a later rename', async () => {
+  const fake = createFakeBridge({ snapshot: before });
+  renderApp(fake);
+  await screen.findByRole('log', { name: 'Conversation' });
+  act(() => fake.emit('rows-changed', changeTo(textRow(3, { author: keyOf(9), text: 'hi' }))));
+  expect(said()).toBe('Somebody new: hi');
+  for (const name of ['Tom', 'Thomas']) {
+    const members = [...status().members, { ...member(9), name }];
+    act(() => fake.emit('status-changed', status({ members })));
+    expect(said()).toBe('Tom: hi');
+  }
 });

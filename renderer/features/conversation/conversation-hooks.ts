@@ -6,7 +6,7 @@ import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
 import { rowCount } from '../../store/conversation/rows.ts';
-import { authorName } from '../../store/selectors.ts';
+import { authorName, knownAuthorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
 
@@ -80,19 +80,24 @@ const ANNOUNCED_LENGTH = 300;
 
 /**
  * Live region text for new messages from other members; initially empty. A message is announced when it first appears,
- * final or not.
+ * final or not. A new member's message can precede their name, so the text follows the status until every author is named.
  */
 export function useAnnouncement(self: PersonKey): string {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const [text, setText] = useState('');
   const announced = useRef(conversation);
+  const awaitingNames = useRef<readonly Line[]>([]);
   useEffect(() => {
     const before = announced.current;
     announced.current = conversation;
     // Don't announce the initial load.
-    if (rowCount(before) === 0 || before === conversation) return;
-    const news = newsOf(before, conversation).filter(({ author }) => author !== self);
+    if (rowCount(before) === 0) return;
+    const added = before === conversation ? [] : newsOf(before, conversation);
+    const byOthers = added.filter(({ author }) => author !== self);
+    const news = byOthers.length > 0 ? byOthers : awaitingNames.current;
+    const lacksName = news.some(({ author }) => knownAuthorName(status, author) === null);
+    awaitingNames.current = lacksName ? news : [];
     if (news.length > ANNOUNCED_MAX) {
       setText(t.conversation.news(news.length));
     } else if (news.length > 0) {
