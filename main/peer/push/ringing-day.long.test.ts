@@ -12,7 +12,7 @@ const [PHONES, MESSAGES] = (process.env.LOCKSTEP_DAY ?? '8,20').split(',').map(N
 const SLEEPERS = 3;
 
 test(
-  'every phone rings once for each text after a silence, and for each mention',
+  'every phone rings once for each text that it wants',
   { timeout: MESSAGES * 15_000 },
   async () => {
     const random = new Random(1);
@@ -24,6 +24,7 @@ test(
     }
 
     const posted = world.watch();
+    let requestsMax = 0;
     for (let index = 0; index < MESSAGES; index++) {
       const isAfterSilence = index === 0 || random.chance(0.6);
       letPass(isAfterSilence ? 31_000 + random.below(1_800_000) : 0);
@@ -31,11 +32,13 @@ test(
       const others = phones.filter((one) => one !== writer);
       const mentioned = random.chance(0.2) ? random.pick(others) : null;
       const text = `Text ${index}.${mentioned === null ? '' : ` @${mentioned.person.name}`}`;
+      // Throttled phones ring by a request of their own, when the writer quits.
+      requestsMax += isAfterSilence ? 1 : 2;
       const peer = await writer.open();
       valueOf(await peer.messages.sendText({ text }));
       await quit(peer);
       for (const one of others)
-        if (one === mentioned || (isAfterSilence && one.level === 'all'))
+        if (one === mentioned || one.level === 'all')
           one.due.push(`${writer.person.name}: ${text}`);
       if (index >= 0.8 * MESSAGES && index < 0.9 * MESSAGES) await quit(await openLaptop());
     }
@@ -55,7 +58,7 @@ test(
     process.stdout.write(`${PHONES} phones, ${MESSAGES} messages: ${JSON.stringify(totals())}\n`);
     // Only join requests and welcomes are tagged, and no phone has welcomed another again.
     expect(posted().filter(({ tags }) => tags.some(([name]) => name !== 'expiration'))).toEqual([]);
-    expect(forwarder.requests).toBeLessThanOrEqual(MESSAGES);
+    expect(forwarder.requests).toBeLessThanOrEqual(requestsMax);
     for (const { due, target } of phones.filter(({ level }) => level === 'calls'))
       expect(ringsAt(service, target)).toEqual(due);
   },
