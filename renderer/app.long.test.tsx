@@ -196,17 +196,17 @@ test.each([
   ['joining', /Somebody else is waiting there, too/],
   ['itself', /^This one works only on the same Wi-Fi.*Ask for a new one/],
   ['others', /^You need another invitation/],
-] as const)('joining suggests a remedy for an unusable address: %s', async (deadEnd, words) => {
+] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {
   const invited = { by: 'Ada', to: '' };
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, notice: 'words', deadEnd, invited } as const;
+  const phase = { kind: 'joining', target, notice: 'words', joinFailure, invited } as const;
   show({ snapshot: snapshot({ phase }) });
   expect(await screen.findByText(words)).toBeDefined();
 });
 
 test('joining by address reports on the address and mentions no invite', async () => {
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, notice: 'words', deadEnd: 'others' } as const;
+  const phase = { kind: 'joining', target, notice: 'words', joinFailure: 'others' } as const;
   show({ snapshot: snapshot({ phase }) });
   await screen.findByText(/^Here this address leads to another computer/);
   expect(document.body.textContent).not.toMatch(/another invitation|new invitation/);
@@ -413,7 +413,7 @@ describe('the conversation', () => {
     const fake = show({ snapshot: conversation() });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'hello{Shift>}{Enter}{/Shift}world{Enter}');
-    expect(asked(fake, 'sendMessage')).toEqual([
+    expect(asked(fake, 'sendText')).toEqual([
       { group: 'here', text: 'hello\nworld', replyTo: null },
     ]);
     expect((composer as HTMLTextAreaElement).value).toBe('');
@@ -434,7 +434,7 @@ describe('the conversation', () => {
       form.getByText(/^Your messages are sent as soon as Ben Okafor or Chiara is back/),
     ).toBeDefined();
     await userEvent.type(form.getByRole('textbox', { name: 'Message' }), 'still{Enter}');
-    expect(asked(fake, 'sendMessage')).toMatchObject([{ text: 'still' }]);
+    expect(asked(fake, 'sendText')).toMatchObject([{ text: 'still' }]);
     const row = (await screen.findByText('still')).closest('article');
     const label = () => row?.getAttribute('aria-label');
     expect(label()).toMatch(/, Sending…$/);
@@ -449,14 +449,14 @@ describe('the conversation', () => {
   });
 
   test('a text stays visible until it is accepted, and returns to the input if refused', async () => {
-    let refuse: (answer: Awaited<ReturnType<FakeBridge['bridge']['sendMessage']>>) => void = () =>
+    let refuse: (answer: Awaited<ReturnType<FakeBridge['bridge']['sendText']>>) => void = () =>
       undefined;
     const fake = createFakeBridge({ snapshot: conversation() });
-    const sendMessage = () =>
+    const sendText = () =>
       new Promise<Parameters<typeof refuse>[0]>((resolve) => {
         refuse = resolve;
       });
-    renderApp({ ...fake, bridge: { ...fake.bridge, sendMessage } });
+    renderApp({ ...fake, bridge: { ...fake.bridge, sendText } });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'hello{Enter}and');
     const region = await screen.findByRole('region', { name: 'Not sent yet' });
@@ -485,7 +485,7 @@ describe('the conversation', () => {
     expect(screen.getByRole('alert').textContent).toMatch(
       /65,538 bytes; at most 65,536 fit into one/,
     );
-    expect(asked(fake, 'sendMessage')).toEqual([]);
+    expect(asked(fake, 'sendText')).toEqual([]);
   });
 
   test('the draft is restored, and typed text is saved', async () => {
@@ -905,7 +905,7 @@ describe('groups', () => {
     expect(await screen.findByText('calibrated')).toBeDefined();
     expect(asked(fake, 'saveDraft').at(-1)).toEqual({ group: 'here', text: 'half a' });
     await userEvent.keyboard('hello{Enter}');
-    expect(asked(fake, 'sendMessage')).toMatchObject([{ group: 'lab', text: 'hello' }]);
+    expect(asked(fake, 'sendText')).toMatchObject([{ group: 'lab', text: 'hello' }]);
     await userEvent.click(list.getByRole('button', { name: 'New group' }));
     expect(await screen.findByRole('heading', { name: 'Start a group' })).toBeDefined();
   });

@@ -1,6 +1,6 @@
 /** The oldest browsers that can run the page. e2e/browser-support.test.ts checks the sources and the docs against them. */
 
-/** Each also stands for its phone version. Every browser on an iPhone is the Safari of its iOS. */
+/** These minimum versions also apply on phones. Every browser on an iPhone is the Safari of its iOS. */
 export const BROWSERS = { Chrome: 125, Firefox: 125, Safari: 17.5 } as const;
 
 /** The same browsers in the format of Vite's `build.target`. */

@@ -419,7 +419,7 @@ export interface PeerError {
   /** The name or address in the message, for callers that word or translate it differently. */
   readonly about?: string;
   /** Why the address in the message could not be used. */
-  readonly deadEnd?: JoinFailureCause;
+  readonly joinFailure?: JoinFailureCause;
   /** On a version mismatch, which side needs an update. */
   readonly outdated?: 'this' | 'other';
   /** Writes fail because the data have disappeared from the disk. It is then unknown which peers hold their content. */

@@ -105,7 +105,7 @@ test('she finds her saved messages from another group, far up, and a deleted one
     const group = (await lockstep.getApp({})).selected ?? '';
     await Promise.all(
       Array.from({ length: 260 }, (_, n) =>
-        lockstep.sendMessage({ group, text: `Plank ${n}`, replyTo: null }),
+        lockstep.sendText({ group, text: `Plank ${n}`, replyTo: null }),
       ),
     );
   });

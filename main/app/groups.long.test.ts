@@ -483,24 +483,24 @@ describe('joining', () => {
 
   test('reports the most promising of several unreachable addresses', async () => {
     await windowSession.startScreen.joinGroup(form);
-    const lead = (about: string, deadEnd: JoinFailureCause): void =>
-      node.tell({ kind: 'error', error: { ...noAnswer, about, deadEnd } });
+    const lead = (about: string, joinFailure: JoinFailureCause): void =>
+      node.tell({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
     lead('10.0.0.2:6001', 'itself');
     expect(shown()).toMatchObject({
       notice: '10.0.0.2:6001 is this computer; still trying.',
-      deadEnd: 'itself',
+      joinFailure: 'itself',
     });
     lead('10.0.0.3:6001', 'silent');
     lead('172.17.0.1:6001', 'others');
     const notice = '10.0.0.3:6001 does not answer; still trying.';
-    expect(shown()).toMatchObject({ notice, deadEnd: 'silent' });
+    expect(shown()).toMatchObject({ notice, joinFailure: 'silent' });
   });
 
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
     await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
-    const error = { ...noAnswer, about: '10.0.0.2:6001', deadEnd: 'itself' } as const;
+    const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
     node.tell({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
   });
@@ -874,7 +874,7 @@ describe('an open group', () => {
       settle = resolve;
     });
     const ref = await openGroup();
-    const sending = windowSession.composer.sendMessage({
+    const sending = windowSession.composer.sendText({
       group: ref,
       text: 'hello',
       replyTo: null,

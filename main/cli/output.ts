@@ -9,7 +9,7 @@ import { JsonBytes } from './json/json-writer.ts';
 /** Buffered bytes above which the output is congested. */
 const CONGESTED_BYTES = 4 * 1024 * 1024;
 
-/** Buffered bytes and queued long lines above which no more commands should be read. */
+/** Backpressure: no more commands are read while the buffered bytes or the queued long lines exceed these limits. */
 const OVERFULL_BYTES = 64 * 1024 * 1024;
 const OVERFULL_LONG_LINES = 1_000;
 

@@ -22,7 +22,7 @@ import type {
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { Place, Row } from '../../shared/view/row.ts';
-import type { Conversation } from './conversation/conversation.ts';
+import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 
 /** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
@@ -153,7 +153,7 @@ export interface ChatState {
   readonly isCached: boolean;
   readonly phase: GroupPhase | LocalPhase;
   readonly status: PeerStatus | null;
-  readonly conversation: Conversation;
+  readonly conversation: ConversationState;
   readonly presence: PresenceView;
   /** The mailbox's delivery state for the user's recent messages. */
   readonly deliveries: readonly MailDelivery[];

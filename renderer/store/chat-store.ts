@@ -141,8 +141,7 @@ function createActions(
       apply({ kind: 'settings-chosen', settings });
       void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
-    sendMessage: (args) =>
-      requests.sendMessage({ ...args, ...topicFor(store.getState(), args.replyTo) }),
+    sendText: (args) => requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) }),
     saveListDraft: (key, typed) => {
       const listDrafts = new Map(store.getState().listDrafts);
       if (typed === null) listDrafts.delete(key);

@@ -178,7 +178,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     chooseRelays: () => answers.relayChoice,
     chooseFileServers: () => answers.relayChoice,
     readInvite: () => answers.invite,
-    sendMessage: ({ replyTo, text }) => send(text, replyTo),
+    sendText: ({ replyTo, text }) => send(text, replyTo),
     loadRows: ({ from, limit }) => load(from, limit),
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () => answers.far.filter((row) => row.kind === 'text' && row.list !== undefined),

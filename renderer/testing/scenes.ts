@@ -122,10 +122,10 @@ const five = {
 };
 
 /** An invited user whose seed address is unreachable. */
-function joining(deadEnd: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
+function joining(joinFailure: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
-  const notice = t.errors.deadEnds[deadEnd](target);
-  const phase = { kind: 'joining', target, notice, deadEnd, ...more } as const;
+  const notice = t.errors.deadEnds[joinFailure](target);
+  const phase = { kind: 'joining', target, notice, joinFailure, ...more } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
 

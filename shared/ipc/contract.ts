@@ -338,7 +338,7 @@ export type GroupPhase =
       };
       readonly notice: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
-      readonly deadEnd?: JoinFailureCause;
+      readonly joinFailure?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
       readonly isLocalProblem?: true;
       /**
@@ -365,13 +365,13 @@ export type GroupPhase =
 export type JoiningPhase = Extract<GroupPhase, { readonly kind: 'joining' }>;
 
 /** Whether an address leads to this computer or to an unrelated peer. Private addresses repeat across networks. */
-export function leadsToWrongHost(deadEnd: JoinFailureCause | undefined): boolean {
-  return deadEnd === 'itself' || deadEnd === 'others';
+export function leadsToWrongHost(joinFailure: JoinFailureCause | undefined): boolean {
+  return joinFailure === 'itself' || joinFailure === 'others';
 }
 
 /** Whether an invite is for a different network than this computer's. */
-export function isForOtherNetwork({ deadEnd, invited, isLocalProblem }: JoiningPhase): boolean {
-  return invited !== undefined && isLocalProblem !== true && leadsToWrongHost(deadEnd);
+export function isForOtherNetwork({ joinFailure, invited, isLocalProblem }: JoiningPhase): boolean {
+  return invited !== undefined && isLocalProblem !== true && leadsToWrongHost(joinFailure);
 }
 
 /** Whether only another invite can help. */
@@ -380,8 +380,8 @@ export function needsInvitation(phase: JoiningPhase): boolean {
 }
 
 /** Whether joining is blocked by something other than all members being offline. */
-export function isStuck({ deadEnd = 'silent', isLocalProblem }: JoiningPhase): boolean {
-  return isLocalProblem === true || (deadEnd !== 'silent' && deadEnd !== 'joining');
+export function isStuck({ joinFailure = 'silent', isLocalProblem }: JoiningPhase): boolean {
+  return isLocalProblem === true || (joinFailure !== 'silent' && joinFailure !== 'joining');
 }
 
 /** The extent of a conversation's final part, and some of its rows. */

@@ -40,7 +40,7 @@ test.each<[RequestName, object]>([
   ['startGroup', { id: PEER_ID_MAX, port: 0, groupName: '' }],
   ['joinGroup', { id: null, invite: 'lockstep://join/abc' }],
   ['selectGroup', { group: null }],
-  ['sendMessage', { text: 'x'.repeat(TEXT_LENGTH_MAX), replyTo: message }],
+  ['sendText', { text: 'x'.repeat(TEXT_LENGTH_MAX), replyTo: message }],
   ['findMessages', { messages: Array.from({ length: 100 }, () => message) }],
   ['loadRows', { from: 999_901, limit: 500 }],
   ['saveDraftTarget', { draftTarget: { kind: 'edit', message, text: 'hi', typed: 'hi!' } }],

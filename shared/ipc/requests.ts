@@ -424,7 +424,7 @@ export const FILE_REQUESTS = {
 /** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
-  sendMessage: inGroup(
+  sendText: inGroup(
     { text, replyTo: v.nullable(message), topic: v.optional(topic) },
     outcome<MessageId>,
   ),

@@ -9,7 +9,7 @@ import { type NameOf, texts } from '../i18n/index.ts';
 import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
 
-/** Older frames are reached by seeking back. */
+/** The number of frames listed. The user seeks back for older ones. */
 const ROWS = 200;
 
 interface Props {

@@ -2,7 +2,11 @@
  * Fuzzes invite links with combinations of the mangling that mail clients, chats and web pages apply. The link must
  * still decode to the same invite.
  */
-import { formatInvite, type Invitation, parseInvite } from '../../../main/peer/keys/invite.ts';
+import {
+  formatInvite,
+  type ParsedInviteLink,
+  parseInvite,
+} from '../../../main/peer/keys/invite.ts';
 import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { randomNoise } from '../mutate.ts';
@@ -59,7 +63,7 @@ export function links(): FuzzTarget {
 }
 
 /** Builds an invite from these bytes, padded with zeros. */
-function invitationOf(input: FuzzInput[number]): Invitation {
+function invitationOf(input: FuzzInput[number]): ParsedInviteLink {
   const bytes = new Uint8Array(128);
   bytes.set(input.subarray(0, bytes.length));
   const [group, privateKey] = [bytes.slice(0, 16), bytes.slice(16, 48)];

@@ -36,8 +36,8 @@ export function warningText(error: PeerError): string {
   }
 }
 
-function unreachableText({ about = '', deadEnd = 'silent' }: PeerError): string {
-  return hasDhtAddress(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[deadEnd](about);
+function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): string {
+  return hasDhtAddress(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[joinFailure](about);
 }
 
 /** Kinds of failed dial, ordered by how likely a member is to answer there later. */
@@ -54,7 +54,8 @@ const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
  * unreachable from any other network.
  */
 export function mostPromisingOf(unreachable: Iterable<PeerError>): PeerError | undefined {
-  const rankOf = ({ deadEnd = 'silent' }: PeerError): number => BY_LIKELIHOOD.indexOf(deadEnd);
+  const rankOf = ({ joinFailure = 'silent' }: PeerError): number =>
+    BY_LIKELIHOOD.indexOf(joinFailure);
   return [...unreachable].toSorted((a, b) => rankOf(a) - rankOf(b))[0];
 }
 

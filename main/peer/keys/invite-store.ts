@@ -6,10 +6,10 @@ import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hexOf } from '../bytes.ts';
 import { fileErrorCode } from '../file-error.ts';
-import { formatInvite, type Invitation, readInvite } from './invite.ts';
+import { formatInvite, type ParsedInviteLink, readInvite } from './invite.ts';
 
 /** An invite without seed addresses. */
-export type StoredInvite = Pick<Invitation, 'group' | 'ticket'>;
+export type StoredInvite = Pick<ParsedInviteLink, 'group' | 'ticket'>;
 
 /** At most one invite per group. */
 export interface InviteStore {

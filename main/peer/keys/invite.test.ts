@@ -6,7 +6,7 @@ import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from './identity.ts';
 import {
-  type Invitation,
+  type ParsedInviteLink,
   formatInvite,
   INVITE_SEEDS_MAX,
   parseInvite,
@@ -16,7 +16,7 @@ import { founder, ticketBy } from './testing/groups.ts';
 
 const ticket = ticketBy(founder);
 const seeds = ['1:wifi.local:6001', '[::1]:6002'];
-const invitation: Invitation = { group: new Uint8Array(16).fill(1), ticket, name: '', seeds };
+const invitation: ParsedInviteLink = { group: new Uint8Array(16).fill(1), ticket, name: '', seeds };
 const link = formatInvite(invitation);
 
 /** The same link as version 0.1 writes it. */
@@ -49,7 +49,7 @@ test('a link with relays needs no address', () => {
 test('a link says who is in the group, for at most two more versions of its QR code', () => {
   const relays = ['wss://relay.one.example', 'wss://relay.two.example'];
   const plain = { ...invitation, name: 'Lake weekend', by: 'Ada', relays };
-  const widthOf = (one: Invitation) =>
+  const widthOf = (one: ParsedInviteLink) =>
     encodeQR(invitationPageUrl('https://lockstep.example', formatInvite(one)), 'raw', {
       ecc: 'low',
     }).length;

@@ -53,7 +53,7 @@ export interface Ticket {
 }
 
 /** The decoded content of an invite link. */
-export interface Invitation {
+export interface ParsedInviteLink {
   /** The group's id. */
   readonly group: Uint8Array;
   readonly ticket: Ticket;
@@ -187,7 +187,7 @@ function hasAddress({ address }: SeedCandidate): boolean {
 }
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
-export function formatInvite(invitation: Invitation): string {
+export function formatInvite(invitation: ParsedInviteLink): string {
   const { by = '', group, name, origin = group, people, relays = [], seeds, ticket } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = ticket.invite.device !== undefined;
@@ -226,7 +226,7 @@ function relaysIn(texts: readonly string[]): readonly string[] {
   return urls.filter(isRelayUrl).slice(0, RELAYS_MAX);
 }
 
-function encodeTicket({ person, ticket: { invite, privateKey } }: Invitation): string {
+function encodeTicket({ person, ticket: { invite, privateKey } }: ParsedInviteLink): string {
   const w = new ByteWriter();
   w.key(invite.maker);
   writeInviteLimits(w, invite);
@@ -236,7 +236,7 @@ function encodeTicket({ person, ticket: { invite, privateKey } }: Invitation): s
   return base64UrlOf(w.peek());
 }
 
-function decodeTicket(bytes: Uint8Array): Pick<Invitation, 'person' | 'ticket'> | null {
+function decodeTicket(bytes: Uint8Array): Pick<ParsedInviteLink, 'person' | 'ticket'> | null {
   const r = new ByteReader(bytes);
   const [maker, limits] = [r.key(), readInviteLimits(r)];
   const [signature, privateKey] = [r.bytes(SIGNATURE_BYTES).slice(), r.bytes(KEY_BYTES).slice()];
@@ -248,16 +248,16 @@ function decodeTicket(bytes: Uint8Array): Pick<Invitation, 'person' | 'ticket'> 
 }
 
 /** Finds and decodes the invite link in a text; the error says what is wrong with it. */
-export function parseInvite(text: string): Result<Invitation, string> {
+export function parseInvite(text: string): Result<ParsedInviteLink, string> {
   return findInvite(text, decodeUsableLink);
 }
 
 /** Like {@link parseInvite}, for a link that makes the joining peer another device of the link's maker. */
-export function parseDeviceLink(text: string): Result<Invitation, string> {
+export function parseDeviceLink(text: string): Result<ParsedInviteLink, string> {
   return findInvite(text, decodeUsableLink, 'device');
 }
 
-function decodeUsableLink(link: InviteLink): Result<Invitation, string> {
+function decodeUsableLink(link: InviteLink): Result<ParsedInviteLink, string> {
   const read = decodeLink(link);
   // A link with relays needs no seeds: a group of only browsers has no address to dial, and is reached through its mailbox.
   const leadsNowhere = read.ok && read.value.seeds.length === 0 && read.value.relays === undefined;
@@ -265,11 +265,11 @@ function decodeUsableLink(link: InviteLink): Result<Invitation, string> {
 }
 
 /** Like {@link parseInvite}, but accepts a link without seeds, as the invite store holds them. */
-export function readInvite(text: string): Result<Invitation, string> {
+export function readInvite(text: string): Result<ParsedInviteLink, string> {
   return findInvite(text, decodeLink);
 }
 
-function decodeLink(link: InviteLink): Result<Invitation, string> {
+function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
   const held = decodeTicket(bytesOfBase64Url(link.ticket));
   if (held === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);

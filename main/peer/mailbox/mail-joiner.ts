@@ -8,7 +8,7 @@ import { decodeSubscription, type Subscription } from '../../../shared/push/subs
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
-import { admissionFor, type Invitation } from '../keys/invite.ts';
+import { admissionFor, type ParsedInviteLink } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { PeerNetwork } from '../replica-host/runtime/network.ts';
@@ -36,7 +36,7 @@ export interface MailJoinerDeps {
     Greetings,
     'addQueued' | 'isDue' | 'markPosted' | 'markUnposted' | 'sign'
   >;
-  readonly invite: Invitation;
+  readonly invite: ParsedInviteLink;
   readonly keys: MailIdentity;
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Relays;

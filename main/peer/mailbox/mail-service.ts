@@ -14,7 +14,7 @@ import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
-import type { Invitation } from '../keys/invite.ts';
+import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { History } from '../replica-host/history.ts';
@@ -73,7 +73,7 @@ export interface MailServiceDeps extends Pick<
   readonly history: History;
   readonly identity: Identity;
   /** The invite link with which this peer was started. */
-  readonly invite: Invitation | null;
+  readonly invite: ParsedInviteLink | null;
   readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly network: PeerNetwork;

@@ -132,7 +132,7 @@ export interface ConnectionHandlers {
    * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the operating system's error
    * if the seed did not answer, for logs.
    */
-  readonly seedUnreachable: (address: string, deadEnd: JoinFailureCause, why: string) => void;
+  readonly seedUnreachable: (address: string, joinFailure: JoinFailureCause, why: string) => void;
   /** This peer's advertised address has changed. */
   readonly moved: (address: string) => void;
   /**

@@ -214,11 +214,11 @@ export class OutboundConnections {
   }
 
   /** Reports why a seed is unusable, once until the cause changes. */
-  #reportDeadEnd(at: Address, deadEnd: JoinFailureCause, why = ''): void {
+  #reportDeadEnd(at: Address, joinFailure: JoinFailureCause, why = ''): void {
     const address = formatAddress(at);
-    if (this.#owner.isClosing() || this.#deadEnds.get(address) === deadEnd) return;
-    this.#deadEnds.set(address, deadEnd);
-    this.#owner.options.handlers.seedUnreachable(address, deadEnd, why);
+    if (this.#owner.isClosing() || this.#deadEnds.get(address) === joinFailure) return;
+    this.#deadEnds.set(address, joinFailure);
+    this.#owner.options.handlers.seedUnreachable(address, joinFailure, why);
   }
 
   /** Whether a connection came of dialling a seed. */
@@ -248,8 +248,8 @@ export class OutboundConnections {
     const { address, redial, target } = call;
     if (redial !== null) this.#liveness.redialled(redial, redialOutcomeOf(ending));
     if (target === null) return;
-    const deadEnd = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
-    if (deadEnd !== null) this.#reportDeadEnd(address, deadEnd, ending.why);
+    const joinFailure = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
+    if (joinFailure !== null) this.#reportDeadEnd(address, joinFailure, ending.why);
     const refused = ending.refusal !== null && !BENIGN_REFUSALS.has(ending.refusal.code);
     const { hello } = connection;
     const isOther = !target.seed && hello !== null && hello.id !== target.id;

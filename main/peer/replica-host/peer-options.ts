@@ -29,7 +29,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
-import { type Invitation, parseDeviceLink, parseInvite } from '../keys/invite.ts';
+import { type ParsedInviteLink, parseDeviceLink, parseInvite } from '../keys/invite.ts';
 import { parseJoinCode } from '../keys/join-code.ts';
 import type { Logger } from '../logger.ts';
 import type { Relays } from '../network/nostr-relays.ts';
@@ -164,7 +164,7 @@ export interface FileServerOptions {
 export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];
-  readonly invite: Invitation | null;
+  readonly invite: ParsedInviteLink | null;
   readonly code: string | null;
   readonly dial: ReadonlyMap<PeerId, string>;
 }
@@ -208,7 +208,7 @@ function invitationIn({
   code,
   deviceLink = null,
   invite,
-}: PeerOptions): Result<Invitation, string> | null {
+}: PeerOptions): Result<ParsedInviteLink, string> | null {
   if (deviceLink === null) return invite === null ? null : parseInvite(invite);
   const isAlone = invite === null && code === null;
   return isAlone

@@ -37,7 +37,7 @@ test.each(COMPOSING)('Enter with %o does not send, but the next one does', async
   renderApp(fake);
   const composer = await field();
   const sent = (): readonly unknown[] =>
-    fake.requests.filter(({ name }) => name === 'sendMessage').map(({ args }) => args);
+    fake.requests.filter(({ name }) => name === 'sendText').map(({ args }) => args);
   await userEvent.type(composer, '日本');
   fireEvent.keyDown(composer, { key: 'Enter', ...mark });
   expect([sent(), composer.value]).toEqual([[], '日本']);
@@ -49,11 +49,11 @@ test('refused texts are restored in order, above the text typed since', async ()
   const refusals: (() => void)[] = [];
   const fake = createFakeBridge({ snapshot: conversation });
   const error = { code: 'NOT_READY', message: 'It was not sent.', fatal: false } as const;
-  const sendMessage = () =>
+  const sendText = () =>
     new Promise<Extract<SendOutcome, { ok: false }>>((resolve) => {
       refusals.push(() => resolve(err(error)));
     });
-  renderApp({ ...fake, bridge: { ...fake.bridge, sendMessage } });
+  renderApp({ ...fake, bridge: { ...fake.bridge, sendText } });
   const composer = await field();
   await userEvent.type(composer, 'one{Enter}two{Enter}three');
   for (const refuse of refusals) await act(async () => refuse());
@@ -100,7 +100,7 @@ test('Enter sends an emoticon or a time unchanged; Tab accepts the suggestion', 
     await userEvent.type(composer, text);
     if (text !== 'oh :)') await screen.findByRole('listbox', { name: 'Emoji' });
     await userEvent.keyboard('{Enter}');
-    expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
+    expect(fake.requests.findLast(({ name }) => name === 'sendText')?.args).toMatchObject({
       text,
     });
   }
@@ -129,7 +129,7 @@ test('a leading slash suggests commands, and other text with one is sent unchang
   expect(composer.value).toBe('');
   await userEvent.keyboard('{Escape}');
   await userEvent.type(composer, '/usr is full{Enter}');
-  expect(fake.requests.findLast(({ name }) => name === 'sendMessage')?.args).toMatchObject({
+  expect(fake.requests.findLast(({ name }) => name === 'sendText')?.args).toMatchObject({
     text: '/usr is full',
   });
 });

@@ -91,7 +91,7 @@ function useEdit() {
 
 /** State of a new message, which replies to `replyTo` unless that is null. It is sent with the draft's attachments. */
 function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendMessage } = useActions();
+  const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendText } = useActions();
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
@@ -131,7 +131,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     sends.current += 1;
     const key = sends.current;
     setSubmitted((others) => [...others, { key, text: sent }]);
-    const outcome = await sendMessage({ text: storedText(sent), replyTo });
+    const outcome = await sendText({ text: storedText(sent), replyTo });
     if (outcome.ok && preview !== null && group !== null) {
       // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: outcome.value, preview });

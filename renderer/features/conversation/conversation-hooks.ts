@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
+import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { rowCount } from '../../store/conversation/rows.ts';
 import { authorName, knownAuthorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -115,7 +115,7 @@ export function useAnnouncement(self: PersonKey): string {
 }
 
 /** Messages that are in `now` but not in `before`. */
-function newsOf(before: Conversation, now: Conversation): readonly Line[] {
+function newsOf(before: ConversationState, now: ConversationState): readonly Line[] {
   const wasPending = new Set(before.pending.map(({ id }) => id));
   const news: Line[] = now.foldedPending.rows.flatMap((row) =>
     row.kind === 'text' && !wasPending.has(row.id) ? [row] : [],

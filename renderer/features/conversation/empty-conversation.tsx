@@ -2,7 +2,7 @@
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
+import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { rowAt, rowCount } from '../../store/conversation/rows.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -14,7 +14,7 @@ import { useChat } from '../../store/store-context.tsx';
 const SYSTEM_ROWS_MAX = 12;
 
 export function EmptyConversation(props: {
-  readonly conversation: Conversation;
+  readonly conversation: ConversationState;
   readonly onInvite: () => void;
 }) {
   const hasOthers = useChat(
@@ -49,7 +49,7 @@ export function EmptyConversation(props: {
   );
 }
 
-function isEmpty(conversation: Conversation): boolean {
+function isEmpty(conversation: ConversationState): boolean {
   const total = rowCount(conversation);
   const kinds = Array.from({ length: Math.min(total, SYSTEM_ROWS_MAX + 1) }, (_, i) => {
     return rowAt(conversation, i + 1).kind;

@@ -22,7 +22,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Place } from '../../../shared/view/row.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
-import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
+import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { rowCount } from '../../store/conversation/rows.ts';
 import {
   type Band,
@@ -215,7 +215,7 @@ interface ScrollAnchor {
  * State of the virtual list: band, scroll position and jumps. `missed` is the first missed message, until the user has
  * read to the end; null if there is none.
  */
-function useList(conversation: Conversation, missed: Place | null) {
+function useList(conversation: ConversationState, missed: Place | null) {
   const total = rowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const scroll = useScrollState(total, missed);
@@ -450,7 +450,7 @@ function useScrollPin(
 
 function useRows(at: {
   readonly scroller: RefObject<HTMLDivElement | null>;
-  readonly conversation: Conversation;
+  readonly conversation: ConversationState;
   readonly band: Band;
   readonly follows: boolean;
 }) {

@@ -7,7 +7,7 @@ import type { RefObject } from 'react';
 import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { IpcRequests } from '../../store/requests.ts';
-import { type Conversation, topicFilterOf } from '../../store/conversation/conversation.ts';
+import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
 import { rowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -17,7 +17,10 @@ import { selectedIn } from './text-selection.ts';
 /** Rows per request. */
 const LOADED_AT_ONCE = 500;
 
-export function useCopying(list: RefObject<HTMLElement | null>, conversation: Conversation): void {
+export function useCopying(
+  list: RefObject<HTMLElement | null>,
+  conversation: ConversationState,
+): void {
   const { copyText, loadRows, report } = useActions();
   const status = useChat((state) => state.status);
 
@@ -62,7 +65,7 @@ function isInField({ target }: ClipboardEvent): boolean {
 
 /** Loads all rows of a span. Returns null if some are unavailable or their text exceeds the copy limit. */
 async function load(
-  conversation: Conversation,
+  conversation: ConversationState,
   { from, to }: RowRange,
   loadRows: IpcRequests['loadRows'],
 ): Promise<readonly ShownRow[] | null> {

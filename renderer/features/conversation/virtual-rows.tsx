@@ -6,7 +6,7 @@ import type { Place } from '../../../shared/view/row.ts';
 import { SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
 import type { Band } from '../../store/conversation/virtual-range.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
+import type { ConversationState } from '../../store/conversation/conversation.ts';
 import {
   latestTimestampsAbove,
   newestMessagePlace,
@@ -36,7 +36,7 @@ export function VirtualRows(props: {
     readonly virtualizer: RowVirtualizer;
     readonly leaveEnd: () => void;
   };
-  readonly conversation: Conversation;
+  readonly conversation: ConversationState;
   readonly self: PersonKey;
 }) {
   const { conversation, list } = props;

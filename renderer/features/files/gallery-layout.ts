@@ -1,7 +1,7 @@
 /** Layout of a group's gallery: files grouped by month and split into grid rows. Pure. */
 import type { Attachment, Media } from '../../../shared/record/attachment.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
-import type { Conversation } from '../../store/conversation/conversation.ts';
+import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { AnyHit } from '../search/new-hits.ts';
 
@@ -19,7 +19,7 @@ export function galleryQuery(kinds: readonly Media[]): string {
 
 /** The files among search hits, except those deleted or hidden since the search. */
 export function filesInHits(
-  conversation: Conversation,
+  conversation: ConversationState,
   hits: readonly AnyHit[],
 ): readonly SentFile[] {
   return hits

@@ -136,7 +136,7 @@ test('text after /task prefills the form instead of being sent', async () => {
     '/task Who cooks?{Enter}',
   );
   expect((await screen.findByLabelText<HTMLInputElement>('Question')).value).toBe('Who cooks?');
-  expect(asked('sendMessage')).toEqual([]);
+  expect(asked('sendText')).toEqual([]);
 });
 
 function withTrip(isClosed = false): Partial<GroupSnapshot> {
@@ -149,7 +149,7 @@ test('the composer sends to the visible topic, which shows only its own pending 
   await screen.findByText('In the topic', { selector: '.text *' });
   expect(screen.queryByText('Elsewhere', { selector: '.text *' })).toBeNull();
   await userEvent.type(screen.getByPlaceholderText('Write to Trip'), 'Hi{Enter}');
-  expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'Hi', replyTo: null, topic: TRIP }]);
+  expect(asked('sendText')).toEqual([{ group: 'here', text: 'Hi', replyTo: null, topic: TRIP }]);
 });
 
 test('a reply goes to the topic of its message', async () => {
@@ -160,9 +160,7 @@ test('a reply goes to the topic of its message', async () => {
     draftTarget: { kind: 'reply', message: 'm1' },
   });
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Yes{Enter}');
-  expect(asked('sendMessage')).toEqual([
-    { group: 'here', text: 'Yes', replyTo: 'm1', topic: TRIP },
-  ]);
+  expect(asked('sendText')).toEqual([{ group: 'here', text: 'Yes', replyTo: 'm1', topic: TRIP }]);
 });
 
 test('a closed topic replaces the composer with a notice', async () => {

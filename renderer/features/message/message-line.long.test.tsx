@@ -200,7 +200,7 @@ test('a reply quotes its message, loaded or not, and jumps to it', async () => {
     within(form).getByRole('button', { name: 'Answers Ben Okafor Who drives?' }),
   ).toBeDefined();
   await userEvent.type(composer(), 'We walk{Enter}');
-  expect(asked('sendMessage')).toEqual([{ group: 'here', text: 'We walk', replyTo: 'm41' }]);
+  expect(asked('sendText')).toEqual([{ group: 'here', text: 'We walk', replyTo: 'm41' }]);
   expect(within(form).queryByText('Who drives?')).toBeNull();
   expect((await lineOf('We walk')).querySelector('.quote')?.textContent).toContain('Who drives?');
   // A message outside the loaded rows is requested once.
@@ -264,7 +264,7 @@ test('an unfinished reply or edit survives a restart', async () => {
     await userEvent.type(composer(), draftTarget === reply ? 'lk{Enter}' : 'ot{Enter}');
     expect(asked('saveDraftTarget').at(-1)).toEqual({ group: 'here', draftTarget: null });
     if (draftTarget === reply)
-      expect(asked('sendMessage')).toMatchObject([{ text: 'We walk', replyTo: 'm41' }]);
+      expect(asked('sendText')).toMatchObject([{ text: 'We walk', replyTo: 'm41' }]);
     else expect(asked('editMessage')).toMatchObject([{ message: 'm42', text: 'I do not' }]);
   }
 });
@@ -279,7 +279,7 @@ test('mentions are completed after @, and #numbers link to their messages', asyn
   await userEvent.keyboard('and @al');
   expect(names.getByRole('option').textContent).toMatch(/^@all/);
   await userEvent.keyboard('{Escape}{Enter}');
-  expect(asked('sendMessage')).toMatchObject([{ text: 'Yes, @Ben Okafor and @al' }]);
+  expect(asked('sendText')).toMatchObject([{ text: 'Yes, @Ben Okafor and @al' }]);
   await userEvent.click(screen.getByRole('link', { name: '#42' }));
   expect(asked('findPlace')).toEqual([{ group: 'here', seq: 42 }]);
 });

@@ -315,10 +315,10 @@ function Meanwhile() {
 
 /** Advice on how to get admitted. */
 function adviceFor(phase: JoiningPhase): string {
-  const { deadEnd, isLocalProblem, notice, target } = phase;
+  const { joinFailure, isLocalProblem, notice, target } = phase;
   if (isLocalProblem === true) return notice ?? '';
-  if (leadsToWrongHost(deadEnd)) return t.joining.leads.astray;
-  if (deadEnd === 'no-peer' || deadEnd === 'joining') return t.joining.leads[deadEnd];
+  if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
+  if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
   const reach = addressScopeOf([target]) === 'computer' ? 'computer' : 'network';
   return t.joining.needed[reach](inviterIn(phase));
 }

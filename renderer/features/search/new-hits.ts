@@ -15,7 +15,7 @@ import {
   searchableTextOf,
 } from '../../../shared/view/search-text.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { type Conversation, finalRowAt } from '../../store/conversation/conversation.ts';
+import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { authorName } from '../../store/selectors.ts';
 
 /** A message and the ranges of its text that match. */
@@ -70,7 +70,7 @@ const matches = new WeakMap<
 >();
 
 /** Whether a hit's message was deleted or hidden after the search, including by a pending record. */
-export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolean {
+export function isGoneSince(conversation: ConversationState, { row }: AnyHit): boolean {
   if (row.kind !== 'text' || !('seq' in row)) return false;
   // In a topic view, this position holds a different row.
   const loaded = finalRowAt(conversation, row.place);
@@ -79,7 +79,7 @@ export function isGoneSince(conversation: Conversation, { row }: AnyHit): boolea
 }
 
 /** The final rows after `seq`, newest first. */
-function finalAfter(conversation: Conversation, seq: Seq): readonly Row[] {
+function finalAfter(conversation: ConversationState, seq: Seq): readonly Row[] {
   const rows: Row[] = [];
   let letters = 0;
   for (let { places: place } = conversation; rows.length < FINAL_MAX; place -= 1) {

@@ -8,7 +8,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/reach.ts';
 import { Banner } from './banner.tsx';
 
-/** Longer than a reload or a wake-up takes to reconnect, milliseconds. */
+/** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */

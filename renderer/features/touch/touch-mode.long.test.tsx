@@ -99,15 +99,15 @@ describe('the composer', () => {
   test('Enter makes a new line, and the button sends', async () => {
     const requests = onTouchScreen();
     await userEvent.type(await field(), 'one{Enter}two');
-    expect(requests('sendMessage')).toEqual([]);
+    expect(requests('sendText')).toEqual([]);
     await userEvent.click(await button(t.composer.send));
-    expect(requests('sendMessage')).toMatchObject([{ text: 'one\ntwo' }]);
+    expect(requests('sendText')).toMatchObject([{ text: 'one\ntwo' }]);
   });
 
   test.each(['Control', 'Meta'])('%s+Enter sends from an attached keyboard', async (key) => {
     const requests = onTouchScreen();
     await userEvent.type(await field(), `one{${key}>}{Enter}{/${key}}`);
-    expect(requests('sendMessage')).toMatchObject([{ text: 'one' }]);
+    expect(requests('sendText')).toMatchObject([{ text: 'one' }]);
   });
 
   test.each([
@@ -117,13 +117,13 @@ describe('the composer', () => {
     const requests = onTouchScreen(capabilities);
     await userEvent.type(await field(), '*yes* ~no~');
     await userEvent.click(await button(t.composer.send));
-    expect(requests('sendMessage')).toMatchObject([{ text }]);
+    expect(requests('sendText')).toMatchObject([{ text }]);
   });
 
   test('the desktop app stays as it is, also narrow and on a touch screen', async () => {
     const requests = onTouchScreen(DESKTOP_CAPABILITIES);
     await userEvent.type(await field(), 'one{Enter}');
-    expect(requests('sendMessage')).toMatchObject([{ text: 'one' }]);
+    expect(requests('sendText')).toMatchObject([{ text: 'one' }]);
     expect(document.documentElement.hasAttribute('data-touch')).toBe(false);
   });
 

@@ -4,7 +4,7 @@
  */
 import type { Place } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
-import type { Conversation } from './conversation.ts';
+import type { ConversationState } from './conversation.ts';
 import { continuesGroup, isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
 
 /** A picture's position in its album line. */
@@ -41,7 +41,7 @@ interface Range {
 
 /** The album position of each row in a range. */
 export function tilesIn(
-  conversation: Conversation,
+  conversation: ConversationState,
   { from, isApart, to }: Range,
 ): readonly AlbumTile[] {
   const joins = (place: Place): boolean => {

@@ -23,7 +23,7 @@ export const PAGES_MAX = 60;
 /** PAGE_SIZE slots; an empty slot is a row that this window has not loaded. */
 export type RowPage = readonly (Row | undefined)[];
 
-export interface Conversation extends Omit<ConversationView, 'rows'> {
+export interface ConversationState extends Omit<ConversationView, 'rows'> {
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
@@ -38,7 +38,7 @@ export interface Conversation extends Omit<ConversationView, 'rows'> {
   readonly viewport: Place;
 }
 
-export const EMPTY_CONVERSATION: Conversation = {
+export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
   seq: 0,
   places: 0,
@@ -57,13 +57,13 @@ export function conversationIn(
   { rows, ...view }: ConversationView,
   pending: readonly PendingMessage[],
   order = BY_POSITION,
-): Conversation {
+): ConversationState {
   const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.places };
   return withRows(withPendingReplaced(empty, pending), rows);
 }
 
 /** The topic argument that makes a row request use this conversation's positions. */
-export function topicFilterOf({ topic }: Pick<Conversation, 'topic'>): {
+export function topicFilterOf({ topic }: Pick<ConversationState, 'topic'>): {
   readonly topic?: TopicId;
 } {
   return topic === undefined ? {} : { topic };
@@ -75,12 +75,12 @@ export function pageOf(place: Place): number {
 }
 
 /** The stored final row at a position, if it is loaded. */
-export function finalRowAt({ pages }: Conversation, place: Place): Row | undefined {
+export function finalRowAt({ pages }: ConversationState, place: Place): Row | undefined {
   return pages.get(pageOf(place))?.[(place - 1) % PAGE_SIZE];
 }
 
 /** Whether every row of a page up to the end is loaded. */
-export function isPageComplete({ pages, places }: Conversation, page: number): boolean {
+export function isPageComplete({ pages, places }: ConversationState, page: number): boolean {
   const slots = pages.get(page);
   if (slots === undefined) return false;
   const wanted = Math.min(PAGE_SIZE, places - page * PAGE_SIZE);
@@ -92,9 +92,9 @@ export function isPageComplete({ pages, places }: Conversation, page: number): b
 
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
-  conversation: Conversation,
+  conversation: ConversationState,
   { end, isShifted, rowGeneration, places, rows, seq, finalized }: RowsChange,
-): Conversation {
+): ConversationState {
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
@@ -104,7 +104,7 @@ export function withChange(
 }
 
 /** Inserts rows at their positions. */
-export function withRows(conversation: Conversation, rows: readonly Row[]): Conversation {
+export function withRows(conversation: ConversationState, rows: readonly Row[]): ConversationState {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);
   const newestIn = new Map(conversation.newestIn);
@@ -125,9 +125,9 @@ export function withRows(conversation: Conversation, rows: readonly Row[]): Conv
 
 /** Adds or moves pending messages; those that are already final stay final. */
 export function withPendingMessages(
-  conversation: Conversation,
+  conversation: ConversationState,
   messages: readonly PendingMessage[],
-): Conversation {
+): ConversationState {
   const final = newestFinalIds(conversation);
   const fresh = messages.filter(({ id }) => !final.has(id));
   if (fresh.length === 0) return conversation;
@@ -141,20 +141,20 @@ export function withPendingMessages(
 }
 
 /** Reorders the pending messages when the mailbox is switched on or off. */
-export function withOrder(conversation: Conversation, order: PendingOrder): Conversation {
+export function withOrder(conversation: ConversationState, order: PendingOrder): ConversationState {
   if (order.kind === conversation.order.kind) return conversation;
   return withPendingReplaced({ ...conversation, order }, orderPending(conversation.pending, order));
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
-export function withViewport(conversation: Conversation, place: Place): Conversation {
+export function withViewport(conversation: ConversationState, place: Place): ConversationState {
   return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
 }
 
 function withPendingReplaced(
-  conversation: Conversation,
+  conversation: ConversationState,
   pending: readonly PendingMessage[],
-): Conversation {
+): ConversationState {
   const all = foldPending(pending);
   const { topic } = conversation;
   const foldedPending =
@@ -170,7 +170,7 @@ function withPendingReplaced(
  * The ids of the newest final rows. Events may repeat what the snapshot held, but an event in flight cannot concern a
  * message that became final more than two pages ago.
  */
-function newestFinalIds({ pages, places }: Conversation): ReadonlySet<MessageId | undefined> {
+function newestFinalIds({ pages, places }: ConversationState): ReadonlySet<MessageId | undefined> {
   const newest = pageOf(Math.max(places, 1));
   return new Set(
     [newest, newest - 1].flatMap((page) => pages.get(page) ?? []).map((row) => row?.id),
@@ -178,7 +178,7 @@ function newestFinalIds({ pages, places }: Conversation): ReadonlySet<MessageId 
 }
 
 /** Evicts the pages farthest from both the viewport and the end. */
-function withPagesEvicted(conversation: Conversation): Conversation {
+function withPagesEvicted(conversation: ConversationState): ConversationState {
   const { pages } = conversation;
   if (pages.size <= PAGES_MAX) return conversation;
   const end = pageOf(conversation.places);

@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
-import type { Conversation, RowPage } from './conversation.ts';
+import type { ConversationState, RowPage } from './conversation.ts';
 import {
   isText,
   type MessageRow,
@@ -34,7 +34,7 @@ function idsIn(page: RowPage): ReadonlyMap<MessageId, Row> {
 }
 
 /** The final row with this id, if it is loaded. */
-export function loadedRow({ pages }: Conversation, id: MessageId): Row | undefined {
+export function loadedRow({ pages }: ConversationState, id: MessageId): Row | undefined {
   for (const page of pages.values()) {
     const row = idsIn(page).get(id);
     if (row !== undefined) return row;
@@ -55,7 +55,7 @@ export function messageById(
 }
 
 /** The position of a loaded or pending message; null for others. */
-export function placeOf(conversation: Conversation, id: MessageId): Place | null {
+export function placeOf(conversation: ConversationState, id: MessageId): Place | null {
   const { foldedPending, places } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return places + pending + 1;
@@ -148,7 +148,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
 }
 
 function lastMessage(
-  conversation: Conversation,
+  conversation: ConversationState,
   isWanted: (message: TextRow) => boolean,
 ): TextRow | null {
   const last = rowCount(conversation);
@@ -161,7 +161,7 @@ function lastMessage(
 
 /** A message's edit history: the versions in `final`, followed by pending edits. */
 export function versionsOf(
-  { pending }: Conversation,
+  { pending }: ConversationState,
   { author, id }: MessageRow,
   final: readonly MessageVersion[],
 ): readonly MessageVersion[] {

@@ -12,7 +12,7 @@ import { rowAsText } from '../../../shared/view/row-text.ts';
 import type { MessageRowContent, Place, ProtocolSummary, Row } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
-import { type Conversation, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
+import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
@@ -75,12 +75,12 @@ export type ShownRow = MessageRow | SystemRow | PlaceholderRow;
 const PLACEHOLDER: PlaceholderRow = { kind: 'placeholder' };
 
 /** Final rows come first, then pending ones. Positions start at 1. */
-export function rowCount({ foldedPending, places }: Conversation): number {
+export function rowCount({ foldedPending, places }: ConversationState): number {
   return places + foldedPending.rows.length;
 }
 
 /** The row at a position. */
-export function rowAt(conversation: Conversation, place: Place): ShownRow {
+export function rowAt(conversation: ConversationState, place: Place): ShownRow {
   const { foldedPending, places } = conversation;
   if (place > places) {
     const pending = foldedPending.rows[place - places - 1];
@@ -106,7 +106,7 @@ export interface RowWithContext {
   readonly end: ProtocolSummary | null;
 }
 
-export function rowWithContext(conversation: Conversation, place: Place): RowWithContext {
+export function rowWithContext(conversation: ConversationState, place: Place): RowWithContext {
   const { pendingJoins } = conversation.foldedPending;
   const row = rowAt(conversation, place);
   return {
@@ -120,7 +120,7 @@ export function rowWithContext(conversation: Conversation, place: Place): RowWit
 }
 
 /** The position of the newest loaded message; system notes may follow it. */
-export function newestMessagePlace(conversation: Conversation): Place {
+export function newestMessagePlace(conversation: ConversationState): Place {
   let place = rowCount(conversation);
   while (place > 1 && rowAt(conversation, place).kind === 'system') place -= 1;
   return place;
@@ -128,10 +128,13 @@ export function newestMessagePlace(conversation: Conversation): Place {
 
 /** Maximum number of rows to scan backwards for the user's newest message. */
 const OWN_SEARCH_MAX = 500;
-const newestOwn = new WeakMap<Conversation, MessageId | null>();
+const newestOwn = new WeakMap<ConversationState, MessageId | null>();
 
 /** The user's newest message, if it is among the loaded rows at the end. */
-export function newestOwnMessage(conversation: Conversation, self: PersonKey): MessageId | null {
+export function newestOwnMessage(
+  conversation: ConversationState,
+  self: PersonKey,
+): MessageId | null {
   const known = newestOwn.get(conversation);
   if (known !== undefined) return known;
   const end = rowCount(conversation);
@@ -153,7 +156,7 @@ export interface RowRange {
 
 /** The rows of a span, if all are loaded. */
 export function rowsBetween(
-  conversation: Conversation,
+  conversation: ConversationState,
   { from, to }: RowRange,
 ): readonly (MessageRow | SystemRow)[] | null {
   const rows: (MessageRow | SystemRow)[] = [];
@@ -169,7 +172,10 @@ export function rowsBetween(
 const unchanged = new WeakMap<Row, MessageRow | SystemRow>();
 
 /** A final row with its pending changes applied. */
-export function rowShown({ foldedPending }: Conversation, stored: Row): MessageRow | SystemRow {
+export function rowShown(
+  { foldedPending }: ConversationState,
+  stored: Row,
+): MessageRow | SystemRow {
   const changes = foldedPending.changes.get(stored.id);
   if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
   const shown = unchanged.get(stored) ?? shownAs(stored, stored);
@@ -215,7 +221,7 @@ function messageIn(
  * cost one cached number each, unless they contain a future timestamp.
  */
 export function latestTimestampsAbove(
-  conversation: Conversation,
+  conversation: ConversationState,
   { from, to, until }: { readonly from: Place; readonly to: Place; readonly until: number },
 ): readonly number[] {
   const { newestIn, foldedPending, places } = conversation;

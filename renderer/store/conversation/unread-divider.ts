@@ -2,7 +2,7 @@
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Place, Row } from '../../../shared/view/row.ts';
 import type { AttentionState, ChatState } from '../chat-state.ts';
-import type { Conversation } from './conversation.ts';
+import type { ConversationState } from './conversation.ts';
 
 export interface DividerChange {
   readonly before: Pick<ChatState, 'attention' | 'conversation'>;
@@ -19,7 +19,7 @@ export interface DividerChange {
  */
 export function withDividerPlaced(
   attention: AttentionState,
-  { foldedPending, places }: Conversation,
+  { foldedPending, places }: ConversationState,
   change?: DividerChange,
 ): AttentionState {
   const { dividerPlace, dividerMessage, isDividerStale } = attention;

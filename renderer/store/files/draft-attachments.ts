@@ -343,7 +343,7 @@ export class DraftAttachments {
       left = { ...words, text: '', replyTo: null };
     }
     if (left.text === '') return '';
-    const outcome = await this.#requests.sendMessage({ group, ...left });
+    const outcome = await this.#requests.sendText({ group, ...left });
     if (!outcome.ok) this.#report(outcome.error.message);
     return outcome.ok ? '' : left.text;
   }

@@ -25,7 +25,7 @@ function forgetTexts(): void {
 }
 
 function holdText(question: WorkerCall): void {
-  if (question.kind !== 'request' || !['saveDraft', 'sendMessage'].includes(question.name)) return;
+  if (question.kind !== 'request' || !['saveDraft', 'sendText'].includes(question.name)) return;
   const { group, text, topic } = question.args as Args<'saveDraft'>;
   const name = question.name === 'saveDraft' ? 'saveDraft' : 'returnToDraft';
   const replay: WorkerCall = { kind: 'request', name, args: { group, text, topic } };

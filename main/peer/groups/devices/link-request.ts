@@ -8,7 +8,12 @@ import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
 import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, wallNow } from '../../clock.ts';
-import { formatInvite, type Invitation, parseDeviceLink, parseInvite } from '../../keys/invite.ts';
+import {
+  formatInvite,
+  type ParsedInviteLink,
+  parseDeviceLink,
+  parseInvite,
+} from '../../keys/invite.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { rejectionText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
@@ -24,7 +29,7 @@ const ENDED: readonly string[] = [
   'NOT_INVITED',
 ] satisfies PeerError['code'][];
 
-type Links = readonly [Invitation, ...Invitation[]];
+type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
 
 /** Whether a refusal means that a link has expired, or was revoked or used. */
 export function hasEnded(code: string): boolean {

@@ -2,7 +2,7 @@
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
-import { type Invitation, parseDeviceLink } from '../../keys/invite.ts';
+import { type ParsedInviteLink, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { inviteGroupId, joinParams } from '../opening/opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -69,7 +69,7 @@ export class OfferedGroups {
   /** Resolves with whether the offer needs no further attempt. */
   async #advance(
     offer: GroupOffer,
-    link: Invitation,
+    link: ParsedInviteLink,
     here: readonly Membership[],
   ): Promise<boolean> {
     const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
@@ -105,7 +105,7 @@ export class OfferedGroups {
     return false;
   }
 
-  async #join({ invite, name, offeredBy = [] }: GroupOffer, link: Invitation): Promise<void> {
+  async #join({ invite, name, offeredBy = [] }: GroupOffer, link: ParsedInviteLink): Promise<void> {
     const { deviceStore, host, manager, onJoining, store } = this.#deps;
     const ref = store.newRef();
     const requested = { id: null, name, host, port: 0 };
@@ -118,7 +118,7 @@ export class OfferedGroups {
     if ((await manager.enter(ref, opening, true)).ok) onJoining(ref);
   }
 
-  #spend({ ticket }: Invitation): void {
+  #spend({ ticket }: ParsedInviteLink): void {
     const { state } = this.#deps.deviceStore;
     state.spent = [...new Set([...state.spent, ticket.invite.key])].slice(-SPENT_MAX);
   }

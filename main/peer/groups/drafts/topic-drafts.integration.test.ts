@@ -108,14 +108,14 @@ test('a refused text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await windowSession.composer.sendMessage({
+  await windowSession.composer.sendText({
     group,
     text: 'in the topic',
     replyTo: null,
     topic: TRIP,
   });
   await draftIn(null);
-  await windowSession.composer.sendMessage({
+  await windowSession.composer.sendText({
     group,
     text: 'an answer',
     replyTo: reply.message,

@@ -10,7 +10,7 @@ import { inviteSeeds, inviteSummary, type OpenParams } from './opening.ts';
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
-type Obstacle = Pick<JoiningPhase, 'notice' | 'deadEnd' | 'isLocalProblem'>;
+type Obstacle = Pick<JoiningPhase, 'notice' | 'joinFailure' | 'isLocalProblem'>;
 
 export class JoinProgress {
   readonly #params: OpenParams;
@@ -56,12 +56,15 @@ export class JoinProgress {
 
   #applyUnreachable(error: PeerError): boolean {
     // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
-    if (leadsToWrongHost(error.deadEnd) && inviteSeeds(this.#params.inviteLink).some(hasDhtAddress))
+    if (
+      leadsToWrongHost(error.joinFailure) &&
+      inviteSeeds(this.#params.inviteLink).some(hasDhtAddress)
+    )
       return false;
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
-    const { deadEnd } = likeliest;
-    this.#obstacle = { notice: warningText(likeliest), ...(deadEnd && { deadEnd }) };
+    const { joinFailure } = likeliest;
+    this.#obstacle = { notice: warningText(likeliest), ...(joinFailure && { joinFailure }) };
     return true;
   }
 }

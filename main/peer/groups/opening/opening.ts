@@ -11,7 +11,7 @@ import type {
 import { t } from '../../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { parseDeviceLink, parseInvite, type Invitation } from '../../keys/invite.ts';
+import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../keys/invite.ts';
 import type { ForkRequest } from '../../replica-host/membership/fork.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
@@ -125,7 +125,7 @@ export function prefillOf({ hasChosenId, profile, inviteLink, isDevice }: OpenPa
 }
 
 /** Parses an invite link or a device link; null if it is malformed. */
-function parseLink(text: string | null): Invitation | null {
+function parseLink(text: string | null): ParsedInviteLink | null {
   const invite = parseInvite(text ?? '');
   const link = invite.ok ? invite : parseDeviceLink(text ?? '');
   return link.ok ? link.value : null;

@@ -14,7 +14,7 @@ import {
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { TopicId, TopicView } from '../../../../shared/model.ts';
 import { draftKey } from '../drafts/draft-keys.ts';
-import { Drafts } from '../drafts/drafts.ts';
+import { ComposerDraft } from '../drafts/composer-draft.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
@@ -31,20 +31,20 @@ export interface ComposerStateOptions {
 export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   readonly #options: ComposerStateOptions;
   /** By {@link draftKey}. */
-  readonly #drafts = new Map<string, Drafts>();
+  readonly #drafts = new Map<string, ComposerDraft>();
 
   constructor(options: ComposerStateOptions) {
     this.#options = options;
   }
 
-  async sendMessage({
+  async sendText({
     group: ref,
     replyTo,
     text,
     topic,
-  }: Args<'sendMessage'>): Promise<Answer<'sendMessage'>> {
+  }: Args<'sendText'>): Promise<Answer<'sendText'>> {
     const open = this.#options.manager.get(ref)?.open ?? null;
-    if (open === null) return REQUESTS.sendMessage.fallback(t.errors.notOpen);
+    if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
     const sent = open.run(({ messages }) =>
       messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
     );
@@ -91,7 +91,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     if (group?.phase.kind !== 'open') return;
     const key = earlyKeyOf(group);
     for (const { kind, text } of store.early(key))
-      if (kind === 'queued') void this.sendMessage({ group: ref, text, replyTo: null });
+      if (kind === 'queued') void this.sendText({ group: ref, text, replyTo: null });
     store.saveEarly(
       key,
       store.early(key).filter(({ kind }) => kind === 'greeting'),
@@ -145,9 +145,9 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     this.#options.store.saveEarly(earlyKeyOf(group), []);
   }
 
-  #draftOf(ref: GroupRef, topic: TopicId | undefined): Drafts {
+  #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
     const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new Drafts(this.#options.store, ref, topic);
+    const known = this.#drafts.get(key) ?? new ComposerDraft(this.#options.store, ref, topic);
     this.#drafts.set(key, known);
     return known;
   }

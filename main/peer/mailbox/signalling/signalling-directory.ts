@@ -2,7 +2,7 @@
 import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
-import type { Invitation } from '../../keys/invite.ts';
+import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { GroupState } from '../../replica-host/membership/group-state.ts';
 import type { Members } from '../../replica-host/membership/members.ts';
 import type { StatusReporter } from '../../replica-host/runtime/status-reporter.ts';
@@ -10,7 +10,7 @@ import { type Rendezvous, rendezvousOf } from '../join-request.ts';
 import type { MailRoster } from '../mail-roster.ts';
 import { memberTagOf } from './signals.ts';
 
-/** The most invites that are watched, the newest ones. */
+/** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
 
 export type DeviceKeys = Pick<MailDevice, 'box' | 'nostr'>;
@@ -33,7 +33,7 @@ export interface SignallingDirectory {
 
 export interface DirectoryDeps {
   readonly group: GroupState;
-  readonly invite: Invitation | null;
+  readonly invite: ParsedInviteLink | null;
   readonly members: Members;
   readonly roster: MailRoster;
   readonly status: Pick<StatusReporter, 'current'>;

@@ -2,7 +2,7 @@
 import { isRelayOut } from '../../../../shared/mailbox/status.ts';
 import { type DatedTeaser, isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
 import type { Doorbell } from '../../../../shared/push/doorbell.ts';
-import type { Invitation } from '../../keys/invite.ts';
+import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
 import { openTeaser, teaserTagOf } from './sealed-teaser.ts';
 
@@ -16,7 +16,7 @@ export class TeaserReader {
 
   constructor(
     relays: Pick<Relays, 'statusOf' | 'subscribe'>,
-    invite: Invitation,
+    invite: ParsedInviteLink,
     onChange: () => void,
   ) {
     const filter = { relays: invite.relays ?? [], authors: [], tags: [teaserTagOf(invite.ticket)] };

@@ -13,7 +13,7 @@ import { type HeldInvite, verifyClosureProof } from '../../keys/invite-closure.t
 import { type JoinCodeKeys, deriveJoinCodeKeys } from '../../keys/join-code.ts';
 import { groupOf, type GroupRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
-import { type Invitation, admissionFor } from '../../keys/invite.ts';
+import { type ParsedInviteLink, admissionFor } from '../../keys/invite.ts';
 import type { StoredInvite, InviteStore } from '../../keys/invite-store.ts';
 import { type Credentials, verifyMemberCredentials } from '../../network/connection/credentials.ts';
 import { KNOCK_KEYS_MAX } from '../../network/connection/handshake.ts';
@@ -21,7 +21,7 @@ import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../../networ
 import { RecordVerifier } from '../../record/verification.ts';
 
 export interface GivenInvite {
-  readonly invite: Invitation | null;
+  readonly invite: ParsedInviteLink | null;
   /** In the form of `parseJoinCode`. */
   readonly code: string | null;
 }

@@ -249,8 +249,8 @@ export class PeerNetwork {
       moved: (address) => this.#onMoved(address),
       // If no interface has the listen address, the peer waits for it only if it has listened there before: a new one may be a typo.
       hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
-      seedUnreachable: (address, deadEnd, why) => {
-        lifecycle.emit({ kind: 'error', error: unreachableError(address, deadEnd, why) });
+      seedUnreachable: (address, joinFailure, why) => {
+        lifecycle.emit({ kind: 'error', error: unreachableError(address, joinFailure, why) });
       },
     };
   }

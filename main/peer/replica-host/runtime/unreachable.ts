@@ -12,10 +12,10 @@ const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
 /** `why` is the system's error for an address that does not answer. */
 export function unreachableError(
   address: string,
-  deadEnd: JoinFailureCause,
+  joinFailure: JoinFailureCause,
   why: string,
 ): PeerError {
-  const detail = deadEnd === 'silent' ? ` (${why})` : '';
-  const message = `${address} ${DEAD_ENDS[deadEnd]}${detail}; still trying.`;
-  return { code: 'UNREACHABLE', message, fatal: false, about: address, deadEnd };
+  const detail = joinFailure === 'silent' ? ` (${why})` : '';
+  const message = `${address} ${DEAD_ENDS[joinFailure]}${detail}; still trying.`;
+  return { code: 'UNREACHABLE', message, fatal: false, about: address, joinFailure };
 }

@@ -192,7 +192,7 @@ export class TestApp {
 
   async say(name: string, text: string): Promise<void> {
     valueOf(
-      await this.session.composer.sendMessage({ group: this.group(name).ref, text, replyTo: null }),
+      await this.session.composer.sendText({ group: this.group(name).ref, text, replyTo: null }),
     );
   }
 

@@ -8,7 +8,7 @@ import type { TopicId } from '../../../../shared/model.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 /** The draft of one topic, or of a group's view of all topics. */
-export class Drafts {
+export class ComposerDraft {
   readonly #drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;

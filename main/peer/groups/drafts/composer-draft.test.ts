@@ -2,17 +2,17 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
-import { Drafts } from './drafts.ts';
+import { ComposerDraft } from './composer-draft.ts';
 
 const refusal = err({ code: 'NOT_READY', message: 'closing', fatal: false } as const);
 
 let stored: string;
-let unsent: Drafts;
+let unsent: ComposerDraft;
 
 beforeEach(() => {
   stored = '';
   const drafts = { draft: () => 'begun', saveDraft: (_: string, text: string) => (stored = text) };
-  unsent = new Drafts(drafts, '/group');
+  unsent = new ComposerDraft(drafts, '/group');
 });
 
 /** A send whose outcome the test decides. */
