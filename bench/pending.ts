@@ -24,7 +24,7 @@ function message(n: number, payload: PendingMessage['payload']): PendingMessage 
     author: keyOf(1 + (n % AUTHORS)),
     after,
     sentAt: 1_000 * n,
-    n: null,
+    provisionalSeq: null,
     payload,
   };
 }

@@ -440,7 +440,7 @@ describe('the conversation', () => {
     expect(label()).toMatch(/, Sending…$/);
     const voters = [1, 2, 3, 4, 5];
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
-    const ordered = waitingMessage('still', { id: row?.dataset['message'], n: 1 });
+    const ordered = waitingMessage('still', { id: row?.dataset['message'], provisionalSeq: 1 });
     act(() => fake.emit('message-pending', ordered));
     expect(label()).toMatch(/, Delivered$/);
     // Once delivered, a message stays delivered when the others go offline.
@@ -1163,7 +1163,7 @@ describe('searching', () => {
     fake.answers.found = { hits: found, isComplete: true };
     fireEvent.scroll(screen.getByRole('listbox', { name: 'Found' }));
     await screen.findByText('53 found.');
-    const news = waitingMessage('a pelican', { author: keyOf(2), n: 61 });
+    const news = waitingMessage('a pelican', { author: keyOf(2), provisionalSeq: 61 });
     act(() => fake.emit('message-pending', news));
     expect(screen.getByText('54 found.')).toBeDefined();
     const row = textRow(13, { id: news.id, seq: 61, text: 'a pelican' });

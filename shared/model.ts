@@ -124,7 +124,7 @@ export interface PendingMessage {
   readonly signedAt?: number;
   readonly payload: Payload;
   /** Position assigned by a provisional leader, from 1; null while it has none. */
-  readonly n: number | null;
+  readonly provisionalSeq: number | null;
   /** The author's previous record; null for the first one. */
   readonly after?: MessageId | null;
   /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */

@@ -92,7 +92,7 @@ test('an unresponsive seed is named, and joined automatically once it is up', as
   const app = await launcher.open();
   await app.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, nobody);
   await app.page.getByRole('heading', { name: t.joining.noAnswer }).waitFor();
-  await app.page.getByText(t.errors.deadEnds.silent(nobody)).waitFor();
+  await app.page.getByText(t.errors.joinFailures.silent(nobody)).waitFor();
   await app.saveScreenshots('joining');
   // No tray would bring a closed window back here.
   expect(await app.cancelClose()).toBe(t.joining.closing.message);

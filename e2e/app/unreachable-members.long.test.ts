@@ -40,7 +40,7 @@ test('a joining user is warned of another group at the invite address, and joins
   await bill.saveScreenshots('apart-strangers');
   await neighbour.quit();
   await bill.page.getByText(t.common.details).click();
-  await bill.page.getByText(t.errors.deadEnds.silent(`127.0.0.1:${port}`)).waitFor();
+  await bill.page.getByText(t.errors.joinFailures.silent(`127.0.0.1:${port}`)).waitFor();
   await bill.saveScreenshots('apart-nobody');
 
   await cluster.startPeer(1);

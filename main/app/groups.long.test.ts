@@ -340,7 +340,13 @@ test('each message of another member since the user joined notifies once', async
   say(3, 'mine', { author: keyOf(7) });
   say(4, '', { body: unsigned(GROUP_NAME, Buffer.from('Lab')) });
   const payload = { kind: 'text', text: 'waits' } as const;
-  const waiting = { id: entryAt(5).id, author: keyOf(2), payload, sentAt: Date.now() + 1, n: 1 };
+  const waiting = {
+    id: entryAt(5).id,
+    author: keyOf(2),
+    payload,
+    sentAt: Date.now() + 1,
+    provisionalSeq: 1,
+  };
   node.tell({ kind: 'pending', message: waiting });
   say(5, 'waits');
   const told = news.map(({ isMissed, text }) => [text, isMissed]);
@@ -753,7 +759,7 @@ describe('an open group', () => {
     sent.length = 0;
     const { id, author, sentAt } = entryAt(2);
     const payload = { kind: 'text', text: 'text 2' } as const;
-    const waiting = { id, author, payload, sentAt, n: null };
+    const waiting = { id, author, payload, sentAt, provisionalSeq: null };
     node.finalise([entryAt(1)]);
     node.tell({ kind: 'accepted', message: waiting, correlationId: null });
     expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
@@ -780,7 +786,11 @@ describe('an open group', () => {
     await showFirst();
     const group = manager.get('known');
     const unread = () => windowSession.view().groups[0]?.unread;
-    const ben = { author: keyOf(2), payload: { kind: 'text', text: 'hi' }, n: 1 } as const;
+    const ben = {
+      author: keyOf(2),
+      payload: { kind: 'text', text: 'hi' },
+      provisionalSeq: 1,
+    } as const;
     const tell = (seq: number): void => {
       const { id, sentAt } = entryAt(seq);
       node.tell({ kind: 'pending', message: { ...ben, id, sentAt } });
@@ -854,7 +864,7 @@ describe('an open group', () => {
     const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
       const { id } = entryAt(seq);
       const payload = { kind: 'text', text, ...part } as const;
-      const message = { id, author: keyOf(2), payload, sentAt: Date.now(), n: 1 };
+      const message = { id, author: keyOf(2), payload, sentAt: Date.now(), provisionalSeq: 1 };
       node.tell({ kind: 'pending', message });
     };
     tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });

@@ -151,7 +151,7 @@ async function open(): Promise<{ readonly exit: Promise<number> }> {
 
 function accept(seq: number): void {
   const payload = { kind: 'text', text: 'hi' } as const;
-  const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, n: null };
+  const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, provisionalSeq: null };
   peer.tell({ kind: 'accepted', message, correlationId: null });
 }
 

@@ -14,7 +14,13 @@ const FINAL = {
   place: 1,
   seq: 4,
 };
-const pending = (n, payload) => ({ id: idOf(n), author: keyOf(1), sentAt: n, n: null, payload });
+const pending = (n, payload) => ({
+  id: idOf(n),
+  author: keyOf(1),
+  sentAt: n,
+  provisionalSeq: null,
+  payload,
+});
 
 function sourceWith(messages, findRows = async () => []) {
   const names = new Map([[keyOf(1), 'Ada']]);

@@ -273,7 +273,7 @@ test('the read position is reported when the user looks and sees something new',
   chat.actions.setViewingEnd(true);
   fake.emit('status-changed', status({ commit: 5 }));
   fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
-  fake.emit('message-pending', waitingMessage('hi', { author: keyOf(2), n: 1 }));
+  fake.emit('message-pending', waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 }));
   chat.actions.setViewingEnd(false);
   fake.emit('rows-changed', changeTo(textRow(7, { sentAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));

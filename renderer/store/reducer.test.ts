@@ -72,7 +72,10 @@ test('an own message is pending, then provisional, then final, and appears once'
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
-  const ordered = applyEvent(accepted, { kind: 'message-pending', payload: { ...mine, n: 1 } });
+  const ordered = applyEvent(accepted, {
+    kind: 'message-pending',
+    payload: { ...mine, provisionalSeq: 1 },
+  });
   expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
   expect(texts(done)).toEqual(['final message 1', 'final hello']);
@@ -130,7 +133,7 @@ describe('the unread divider', () => {
       [
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
         },
         final(3, { id: 'y' }),
       ],
@@ -142,7 +145,7 @@ describe('the unread divider', () => {
         lookAt,
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
         },
         lookAway,
         final(3, { id: 'y' }),
@@ -386,7 +389,7 @@ describe('the unread divider', () => {
         lookAt,
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', n: 1 }),
+          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
         },
         final(10, { id: 'y' }),
       ],

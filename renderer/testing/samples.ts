@@ -150,7 +150,14 @@ let made = 0;
 export function waitingMessage(text: string, part: Partial<PendingMessage> = {}): PendingMessage {
   made += 1;
   const payload = { kind: 'text', text } as const;
-  return { id: `w${made}`, author: keyOf(1), payload, sentAt: Date.now(), n: null, ...part };
+  return {
+    id: `w${made}`,
+    author: keyOf(1),
+    payload,
+    sentAt: Date.now(),
+    provisionalSeq: null,
+    ...part,
+  };
 }
 
 export function openPhase(): Extract<GroupPhase, { kind: 'open' }> {

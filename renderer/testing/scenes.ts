@@ -124,7 +124,7 @@ const five = {
 /** An invited user whose seed address is unreachable. */
 function joining(joinFailure: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
-  const notice = t.errors.deadEnds[joinFailure](target);
+  const notice = t.errors.joinFailures[joinFailure](target);
   const phase = { kind: 'joining', target, notice, joinFailure, ...more } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
@@ -433,8 +433,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
         },
       },
       pending: [
-        waitingMessage('I am on the train, you will see this later.', { n: 1 }),
-        waitingMessage('And this too.', { n: 2 }),
+        waitingMessage('I am on the train, you will see this later.', { provisionalSeq: 1 }),
+        waitingMessage('And this too.', { provisionalSeq: 2 }),
         waitingMessage('Just typed.'),
       ],
     }),
@@ -453,8 +453,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
         ],
       }),
       pending: [
-        waitingMessage('We are cut off, it seems.', { n: 1, author: keyOf(2) }),
-        waitingMessage('Looks like it. Let us go on.', { n: 2 }),
+        waitingMessage('We are cut off, it seems.', { provisionalSeq: 1, author: keyOf(2) }),
+        waitingMessage('Looks like it. Let us go on.', { provisionalSeq: 2 }),
         waitingMessage('Sending the numbers now.'),
       ],
     }),

@@ -220,7 +220,7 @@ export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload
 /** A pending message in the form in which the peer reports it. */
 export function pendingMessageOf(
   message: Message,
-  n: number | null,
+  provisionalSeq: number | null,
   isSigned: IsSigned,
   personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): PendingMessage {
@@ -234,7 +234,7 @@ export function pendingMessageOf(
     after,
     sentAt,
     payload,
-    n,
+    provisionalSeq,
   };
 }
 

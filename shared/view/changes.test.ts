@@ -89,12 +89,12 @@ test('the same reaction of many members is counted once for each', () => {
 });
 
 function waiting(id: string, payload: Payload, part: Partial<PendingMessage> = {}): PendingMessage {
-  return { id, author: 'ada', sentAt: 7, n: null, payload, ...part };
+  return { id, author: 'ada', sentAt: 7, provisionalSeq: null, payload, ...part };
 }
 
 test('pending messages are folded on top of the final rows', () => {
   const { changes, rows } = foldPending([
-    waiting('a', { kind: 'text', text: 'Hello' }, { n: 1 }),
+    waiting('a', { kind: 'text', text: 'Hello' }, { provisionalSeq: 1 }),
     waiting('b', { kind: 'text', text: 'Oops' }),
     waiting('c', { kind: 'deletion', message: 'b' }),
     waiting('d', { kind: 'deletion', message: 'z' }),
@@ -103,10 +103,10 @@ test('pending messages are folded on top of the final rows', () => {
     waiting('g', { kind: 'reaction', message: 'a', emoji: '👍', isOn: true }, { author: 'ben' }),
     waiting('h', { kind: 'text', text: 'To you', re: 'a' }),
   ]);
-  const base = { author: 'ada', sentAt: 7, n: null };
+  const base = { author: 'ada', sentAt: 7, provisionalSeq: null };
   const reactions = [{ emoji: '👍', by: ['ben'] }];
   expect(rows).toEqual([
-    { ...base, id: 'a', n: 1, kind: 'text', text: 'Hi', isEdited: true, reactions },
+    { ...base, id: 'a', provisionalSeq: 1, kind: 'text', text: 'Hi', isEdited: true, reactions },
     { ...base, id: 'b', kind: 'erased' },
     { ...base, id: 'e', kind: 'text', text: 'Mine?', isUnsigned: true },
     { ...base, id: 'h', kind: 'text', text: 'To you', re: 'a' },

@@ -27,7 +27,7 @@ export function orderPending(
   order: PendingOrder,
 ): readonly PendingMessage[] {
   if (order.kind === 'backlog') return orderDecodedBacklog(messages, { ...order, now: Infinity });
-  const position = ({ isDetached, n }: PendingMessage): number =>
-    isDetached === true ? 0 : (n ?? Number.MAX_SAFE_INTEGER);
+  const position = ({ isDetached, provisionalSeq }: PendingMessage): number =>
+    isDetached === true ? 0 : (provisionalSeq ?? Number.MAX_SAFE_INTEGER);
   return messages.toSorted((a, b) => position(a) - position(b));
 }

@@ -180,7 +180,14 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
 }
 
 function provisionalLine(pending: PendingMessage): string {
-  const { author: person, device: author = person, id: message, isDetached, n, payload } = pending;
+  const {
+    author: person,
+    device: author = person,
+    id: message,
+    isDetached,
+    provisionalSeq,
+    payload,
+  } = pending;
   const { text = null, ...others } = payloadFields(payload);
   return safeJson({
     event: 'provisional',
@@ -189,7 +196,7 @@ function provisionalLine(pending: PendingMessage): string {
     person,
     text,
     ...others,
-    n,
+    n: provisionalSeq,
     ...(isDetached && { detached: true }),
   });
 }

@@ -143,7 +143,7 @@ afterEach(() => {
 
 function waiting(n: number): PendingMessage {
   const payload = { kind: 'text', text: `text ${n}` } as const;
-  return { id: idOf(n), author: keyOf(2), payload, sentAt: 0, n: null };
+  return { id: idOf(n), author: keyOf(2), payload, sentAt: 0, provisionalSeq: null };
 }
 
 function final(n: number, text = `text ${n}`): Entry[] {

@@ -177,8 +177,8 @@ export class CommitDispatcher {
         this.#applyPending(event.message, 'live');
         detached.noteArrival(event.message.id);
         additions.apply(event.message);
-        const n = event.kind === 'mailed' ? null : event.n;
-        const message = history.describe(event.message, n);
+        const provisionalSeq = event.kind === 'mailed' ? null : event.n;
+        const message = history.describe(event.message, provisionalSeq);
         lifecycle.emit({ kind: 'pending', message });
         return;
       }

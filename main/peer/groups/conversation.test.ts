@@ -55,7 +55,7 @@ test('a message stays pending until it is final, even if the leader reuses its i
   let final = 1;
   const conversation = open(log, () => final);
   const payload = { kind: 'text', text: 'Who comes?' } as const;
-  const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, n: null, payload };
+  const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, provisionalSeq: null, payload };
   await conversation.begin([waiting]);
   for (const [seq, left] of [
     [2, 1],
@@ -102,7 +102,13 @@ test('messages that were read while pending stay read when a lost log gets them 
   await conversation.begin([]);
   const payload = { kind: 'text', text: 'Who comes?' } as const;
   const shown = [7, 8].map((n) =>
-    conversation.addPending({ id: idOf(n), author: keyOf(2), sentAt: n, n: null, payload }),
+    conversation.addPending({
+      id: idOf(n),
+      author: keyOf(2),
+      sentAt: n,
+      provisionalSeq: null,
+      payload,
+    }),
   );
   expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
   expect(conversation.unread.inView?.pending).toEqual([idOf(8)]);

@@ -185,7 +185,11 @@ export class Conversation {
    */
   addPending(incoming: PendingMessage): PendingMessage | null {
     const known = this.#pending.get(incoming.id);
-    if (known !== undefined && known.n === incoming.n && known.isDetached === incoming.isDetached)
+    if (
+      known !== undefined &&
+      known.provisionalSeq === incoming.provisionalSeq &&
+      known.isDetached === incoming.isDetached
+    )
       return null;
     const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
     const message = { ...kept, ...this.#withCorrectedTime(incoming) };

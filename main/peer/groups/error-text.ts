@@ -37,7 +37,9 @@ export function warningText(error: PeerError): string {
 }
 
 function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): string {
-  return hasDhtAddress(about) ? t.errors.nobodyElsewhere : t.errors.deadEnds[joinFailure](about);
+  return hasDhtAddress(about)
+    ? t.errors.nobodyElsewhere
+    : t.errors.joinFailures[joinFailure](about);
 }
 
 /** Kinds of failed dial, ordered by how likely a member is to answer there later. */

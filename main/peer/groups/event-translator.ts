@@ -88,11 +88,11 @@ export class EventTranslator {
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
-    const { author, id, n } = event.message;
-    if (n !== null) this.#noteAuthors([event.message]);
+    const { author, id, provisionalSeq } = event.message;
+    if (provisionalSeq !== null) this.#noteAuthors([event.message]);
     this.#noteLastSeen([event.message]);
     const status = this.#group.lastStatus;
-    if (n !== null && status !== null && author === selfOf(status))
+    if (provisionalSeq !== null && status !== null && author === selfOf(status))
       this.#noteOrdered({ ids: [id] });
     const message = this.#group.conversation?.addPending(event.message) ?? null;
     if (this.#group.phase.kind !== 'open' || message === null) return;

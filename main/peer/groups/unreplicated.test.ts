@@ -10,7 +10,13 @@ const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
 
 function payload(sentAt: number, author = self): PendingMessage {
-  return { id: `m${sentAt}`, author, payload: { kind: 'text', text: 'hi' }, sentAt, n: null };
+  return {
+    id: `m${sentAt}`,
+    author,
+    payload: { kind: 'text', text: 'hi' },
+    sentAt,
+    provisionalSeq: null,
+  };
 }
 
 function final(seq: number, sentAt: number): Row {

@@ -68,7 +68,7 @@ export class OutboundConnections {
   /** Peers that are being dialled through a relay. */
   readonly #diallingByRelay = new Set<PeerId>();
   /** The last reported cause for each unusable seed. */
-  readonly #deadEnds = new Map<string, JoinFailureCause>();
+  readonly #joinFailures = new Map<string, JoinFailureCause>();
   readonly #seeds: SeedAddress[] = [];
 
   constructor(owner: OutboundOwner) {
@@ -141,7 +141,7 @@ export class OutboundConnections {
   #dialSeeds(): void {
     for (const seed of this.#seeds) this.#dialSeed(seed);
     if (!this.#owner.isJoining() || !this.#seeds.every((seed) => this.#isOwn(seed))) return;
-    for (const seed of this.#seeds) this.#reportDeadEnd(seed, 'itself');
+    for (const seed of this.#seeds) this.#reportJoinFailure(seed, 'itself');
   }
 
   #isOwn(seed: SeedAddress): boolean {
@@ -206,7 +206,8 @@ export class OutboundConnections {
       this.#liveness.redialled(redial, found);
     }
     if (target === null) return;
-    if (target.seed) this.#reportDeadEnd(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
+    if (target.seed)
+      this.#reportJoinFailure(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
     void this.#dialThroughRelay(target, address);
     const { id } = target;
     if (id !== null && this.#dialler.isLast(target)) this.#owner.options.handlers.unreached(id);
@@ -214,10 +215,10 @@ export class OutboundConnections {
   }
 
   /** Reports why a seed is unusable, once until the cause changes. */
-  #reportDeadEnd(at: Address, joinFailure: JoinFailureCause, why = ''): void {
+  #reportJoinFailure(at: Address, joinFailure: JoinFailureCause, why = ''): void {
     const address = formatAddress(at);
-    if (this.#owner.isClosing() || this.#deadEnds.get(address) === joinFailure) return;
-    this.#deadEnds.set(address, joinFailure);
+    if (this.#owner.isClosing() || this.#joinFailures.get(address) === joinFailure) return;
+    this.#joinFailures.set(address, joinFailure);
     this.#owner.options.handlers.seedUnreachable(address, joinFailure, why);
   }
 
@@ -236,7 +237,7 @@ export class OutboundConnections {
   linked(id: PeerId, connection: Connection): void {
     this.#liveness.decide(id, false);
     const call = this.#attempts.get(connection);
-    if (call !== undefined) this.#deadEnds.delete(formatAddress(call.address));
+    if (call !== undefined) this.#joinFailures.delete(formatAddress(call.address));
     // While the connection is relayed, dialling continues in search of a direct one.
     if (!connection.isRelayed) this.#dialler.linked(id, call?.target ?? null);
   }
@@ -248,8 +249,8 @@ export class OutboundConnections {
     const { address, redial, target } = call;
     if (redial !== null) this.#liveness.redialled(redial, redialOutcomeOf(ending));
     if (target === null) return;
-    const joinFailure = target.seed ? deadEndOf(ending, this.#owner.isJoining()) : null;
-    if (joinFailure !== null) this.#reportDeadEnd(address, joinFailure, ending.why);
+    const joinFailure = target.seed ? joinFailureOf(ending, this.#owner.isJoining()) : null;
+    if (joinFailure !== null) this.#reportJoinFailure(address, joinFailure, ending.why);
     const refused = ending.refusal !== null && !BENIGN_REFUSALS.has(ending.refusal.code);
     const { hello } = connection;
     const isOther = !target.seed && hello !== null && hello.id !== target.id;
@@ -290,7 +291,10 @@ function redialOutcomeOf({ stage, refusal }: ConnectionEnd): RedialOutcome {
 }
 
 /** Why a seed that answered is unusable; null for causes that are reported elsewhere. */
-function deadEndOf({ refusal, stage }: ConnectionEnd, isJoining: boolean): JoinFailureCause | null {
+function joinFailureOf(
+  { refusal, stage }: ConnectionEnd,
+  isJoining: boolean,
+): JoinFailureCause | null {
   if (refusal === null) return stage === 'knock' ? 'silent' : null;
   if (refusal.code === 'JOINING') return 'joining';
   if (refusal.code === 'BAD_FRAME') return stage === 'knock' ? 'no-peer' : null;

@@ -141,9 +141,9 @@ export class History {
     ];
   }
 
-  /** A pending message as the peer reports it; `n` is its provisional position. */
-  describe(message: Message, n: number | null): PendingMessage {
-    return pendingMessageOf(message, n, this.hasEffect, this.#deps.group.personOf);
+  /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
+  describe(message: Message, provisionalSeq: number | null): PendingMessage {
+    return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
   }
 
   describeDetached(message: Message): PendingMessage {

@@ -64,7 +64,7 @@ test('announces a message when it appears, and not again when it becomes final',
   const fake = createFakeBridge({ snapshot: before });
   renderApp(fake);
   await screen.findByRole('log', { name: 'Conversation' });
-  const message = waitingMessage('morning', { author: keyOf(2), n: 1 });
+  const message = waitingMessage('morning', { author: keyOf(2), provisionalSeq: 1 });
   act(() => fake.emit('message-pending', message));
   expect(said()).toBe('Ben Okafor: morning');
   act(() => fake.emit('rows-changed', changeTo(textRow(3, { text: 'and hello' }))));

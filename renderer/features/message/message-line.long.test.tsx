@@ -69,8 +69,8 @@ test('the tick of an own message counts its readers', async () => {
 test('only own pending messages have a tick, which shows whether others have them', async () => {
   cleanup();
   const pending = [
-    waitingMessage('Theirs', { n: 1, author: keyOf(2) }),
-    waitingMessage('Mine', { n: 2 }),
+    waitingMessage('Theirs', { provisionalSeq: 1, author: keyOf(2) }),
+    waitingMessage('Mine', { provisionalSeq: 2 }),
     waitingMessage('Just typed'),
   ];
   const now = status({ established: false });
@@ -150,7 +150,7 @@ test('a message’s popup closes when its author deletes it', async () => {
   const deletion = waitingMessage('', {
     payload: { kind: 'deletion', message: 'm41' },
     author: keyOf(2),
-    n: 44,
+    provisionalSeq: 44,
   });
   act(() => fake.emit('message-pending', deletion));
   expect(screen.queryByRole('menu')).toBeNull();

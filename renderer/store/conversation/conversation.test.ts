@@ -56,28 +56,28 @@ describe('pending messages', () => {
   test('keep their acceptance order until they have a position', () => {
     const both = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
     expect(both.pending).toEqual([a, b]);
-    const ordered = withPendingMessages(both, [{ ...b, n: 1 }]);
+    const ordered = withPendingMessages(both, [{ ...b, provisionalSeq: 1 }]);
     expect(ordered.pending.map((one) => one.id)).toEqual(['b', 'a']);
     const moved = withPendingMessages(ordered, [
-      { ...a, n: 1 },
-      { ...b, n: 2 },
+      { ...a, provisionalSeq: 1 },
+      { ...b, provisionalSeq: 2 },
     ]);
-    expect(moved.pending.map((one) => [one.id, one.n])).toEqual([
+    expect(moved.pending.map((one) => [one.id, one.provisionalSeq])).toEqual([
       ['a', 1],
       ['b', 2],
     ]);
   });
 
   test('a late accepted event does not erase the position', () => {
-    const ordered = withPendingMessages(EMPTY_CONVERSATION, [{ ...a, n: 3 }]);
-    expect(withPendingMessages(ordered, [a]).pending).toEqual([{ ...a, n: 3 }]);
+    const ordered = withPendingMessages(EMPTY_CONVERSATION, [{ ...a, provisionalSeq: 3 }]);
+    expect(withPendingMessages(ordered, [a]).pending).toEqual([{ ...a, provisionalSeq: 3 }]);
   });
 
   test('are removed once final, and do not return', () => {
     const waiting = withPendingMessages(EMPTY_CONVERSATION, [a, b]);
     const final = withChange(waiting, changeTo(textRow(1, { id: 'a' })));
     expect(final.pending).toEqual([b]);
-    expect(withPendingMessages(final, [{ ...a, n: 1 }])).toBe(final);
+    expect(withPendingMessages(final, [{ ...a, provisionalSeq: 1 }])).toBe(final);
   });
 });
 

@@ -133,8 +133,8 @@ export function withPendingMessages(
   if (fresh.length === 0) return conversation;
   const byId = new Map(conversation.pending.map((message) => [message.id, message]));
   for (const message of fresh) {
-    // A late `message-accepted` event has no `n`, and must not erase the position that the leader has already assigned.
-    if (message.n !== null || (byId.get(message.id)?.n ?? null) === null)
+    // A late `message-accepted` event has no `provisionalSeq`, and must not erase the position that the leader has already assigned.
+    if (message.provisionalSeq !== null || (byId.get(message.id)?.provisionalSeq ?? null) === null)
       byId.set(message.id, message);
   }
   return withPendingReplaced(conversation, orderPending([...byId.values()], conversation.order));

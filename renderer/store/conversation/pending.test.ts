@@ -14,7 +14,7 @@ function pending(n, others = {}) {
     author: keyOf(n % 200),
     after: null,
     sentAt: n,
-    n: null,
+    provisionalSeq: null,
     payload,
     ...others,
   };
@@ -29,7 +29,10 @@ const gapsIn = (conversation) =>
 
 test('detached messages stand below one gap line, until they are attached', () => {
   const detached = [1, 2].map((n) => pending(n, { isDetached: true, after: 'lost' }));
-  const shown = withPendingMessages(EMPTY_CONVERSATION, [pending(3, { n: 1 }), ...detached]);
+  const shown = withPendingMessages(EMPTY_CONVERSATION, [
+    pending(3, { provisionalSeq: 1 }),
+    ...detached,
+  ]);
   expect([timesIn(shown), gapsIn(shown)]).toEqual([
     [1, 2, 3],
     [true, false, false],
@@ -58,8 +61,8 @@ test.each([
 
 test('with the mailbox, the order of a backlog replaces the provisional positions', () => {
   const shown = withPendingMessages(EMPTY_CONVERSATION, [
-    pending(2, { n: 1 }),
-    pending(3, { n: 2 }),
+    pending(2, { provisionalSeq: 1 }),
+    pending(3, { provisionalSeq: 2 }),
   ]);
   const mailed = withPendingMessages(shown, [pending(1)]);
   expect(timesIn(mailed)).toEqual([2, 3, 1]);

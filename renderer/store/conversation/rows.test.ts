@@ -64,7 +64,7 @@ describe('system notes', () => {
 
 test('pending messages follow final ones, and pending deletions already apply', () => {
   const waiting = [
-    waitingMessage('a', { id: 'a', n: 1 }),
+    waitingMessage('a', { id: 'a', provisionalSeq: 1 }),
     waitingMessage('', { payload: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
     waitingMessage('b', { id: 'b' }),
   ];
@@ -110,7 +110,10 @@ describe('groups of rows', () => {
 describe('the latest timestamp above a row', () => {
   const at = (day: number) => ({ sentAt: SAMPLE_NOW + day * 86_400_000 });
   const rows = [textRow(1, at(1)), textRow(2, at(3)), textRow(501, at(2))];
-  const waiting = [waitingMessage('a', { ...at(4), n: 1 }), waitingMessage('b', at(2))];
+  const waiting = [
+    waitingMessage('a', { ...at(4), provisionalSeq: 1 }),
+    waitingMessage('b', at(2)),
+  ];
   const conversation = conversationIn(conversationOf(rows), waiting);
 
   test.each([

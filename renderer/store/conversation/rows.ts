@@ -85,7 +85,8 @@ export function rowAt(conversation: ConversationState, place: Place): ShownRow {
   if (place > places) {
     const pending = foldedPending.rows[place - places - 1];
     if (pending === undefined) return PLACEHOLDER;
-    const state = pending.n === null && pending.isDetached !== true ? 'pending' : 'provisional';
+    const state =
+      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'provisional';
     return messageIn(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, place);

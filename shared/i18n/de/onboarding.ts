@@ -164,7 +164,7 @@ export const onboarding = {
       `Das Lockstep von ${who} ist zu alt, um mit deinem zu reden. Bitte dort um ein Update.`,
     leftOut:
       'Bei jemandem weicht der Verlauf von dem der Gruppe ab. Bis zum neuen Beitritt bleibt diese Person außen vor.',
-    deadEnds: {
+    joinFailures: {
       silent: (address: string) => `${address} antwortet nicht. Lockstep versucht es weiter.`,
       'no-peer': (address: string) =>
         `Unter ${address} antwortet ein anderes Programm. Lockstep versucht es weiter.`,

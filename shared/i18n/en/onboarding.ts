@@ -155,7 +155,7 @@ export const onboarding = {
     leftOut:
       'Somebody’s history differs from the group’s. They are left out until they join again.',
     /** Reasons why an address does not lead to the group. */
-    deadEnds: {
+    joinFailures: {
       silent: (address: string) => `${address} does not answer; still trying.`,
       'no-peer': (address: string) => `Another program answers at ${address}; still trying.`,
       joining: (address: string) =>

@@ -20,8 +20,8 @@ beforeEach(() => {
   own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    accepted: ({ author, id, n }, correlationId) =>
-      told.push(`accepted ${id} of ${author}, ${n}, for ${String(correlationId)}`),
+    accepted: ({ author, id, provisionalSeq }, correlationId) =>
+      told.push(`accepted ${id} of ${author}, ${provisionalSeq}, for ${String(correlationId)}`),
     refused: ({ code }, correlationId) => told.push(`refused ${code} for ${String(correlationId)}`),
   });
 });
@@ -155,3 +155,5 @@ test('drained() resolves when the last message is durable, or at once if there i
   store('b');
   expect(await isOver(drained)).toBe(true);
 });
+
+test('the outbox is drained when its last request is refused', async () => {
