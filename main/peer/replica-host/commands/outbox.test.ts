@@ -157,3 +157,10 @@ test('drained() resolves when the last message is durable, or at once if there i
 });
 
 test('the outbox is drained when its last request is refused', async () => {
+  add('a');
+  const drained = own.drained().then(() => 'drained');
+  own.refuseQueued(closing);
+  expect(await Promise.race([drained, new Promise((resolve) => void setImmediate(resolve))])).toBe(
+    'drained',
+  );
+});

@@ -132,10 +132,10 @@ export class Outbox {
     const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
     if (request.isSilent !== true) this.#handlers.accepted(pending, request.correlationId);
     request.settle?.(ok(id));
-    if (this.unaccepted === 0) this.#notifyDrained();
+    this.#notifyIfDrained();
   }
 
-  /** Resolves once every request is durable, or after {@link refuseAll}. */
+  /** Resolves once every request is durable or refused. */
   async drained(): Promise<void> {
     if (this.unaccepted === 0) return;
     await new Promise<void>((resolve) => {
@@ -143,7 +143,8 @@ export class Outbox {
     });
   }
 
-  #notifyDrained(): void {
+  #notifyIfDrained(): void {
+    if (this.unaccepted > 0) return;
     for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 
@@ -156,7 +157,6 @@ export class Outbox {
   refuseAll(error: PeerError): void {
     this.refuseQueued(error);
     for (const id of this.#submitted.keys()) this.refuse(id, error);
-    this.#notifyDrained();
   }
 
   /** Refuses one submitted message, unless it is accepted already. */
@@ -169,5 +169,6 @@ export class Outbox {
   #refuse(request: SendRequest, error: PeerError): void {
     if (request.settle === null) this.#handlers.refused(error, request.correlationId);
     else request.settle(err(error));
+    this.#notifyIfDrained();
   }
 }
