@@ -26,7 +26,10 @@ export function splitByPrograms(roots: Readonly<Record<string, string>>) {
     { name: 'worker-thread', test: /[\\/]worker-thread\.ts$/ },
     { name: 'json-document', test: /[\\/]peer[\\/]json-document\.ts$/ },
     // The services that load after the first screen share these small modules.
-    { name: 'services', test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|running-group)\.ts$/ },
+    {
+      name: 'services',
+      test: /[\\/]groups[\\/].*\b(?:coverage|reconciler|open-group-snapshot)\.ts$/,
+    },
     { name: chunkByPrograms(roots), debugName: 'programs' },
   ];
   return { groups, includeDependenciesRecursively: false };

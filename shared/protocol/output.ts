@@ -24,7 +24,7 @@ export interface OutputBuffer {
   tentativeBytes: number;
   reads: Read[];
   disconnects: Disconnect[];
-  delivered: Entry[];
+  committed: Entry[];
   events: CoreEvent[];
   statusChanged: boolean;
   addressesChanged: boolean;
@@ -61,7 +61,7 @@ export function emptyOutput(): OutputBuffer {
     tentativeBytes: 0,
     reads: [],
     disconnects: [],
-    delivered: [],
+    committed: [],
     events: [],
     statusChanged: false,
     addressesChanged: false,
@@ -206,8 +206,8 @@ export function disconnect(s: ReplicaState, peer: PeerId, reason: Disconnect['re
 
 /** Delivers newly final entries to the host, in order. */
 export function deliver(s: ReplicaState, entries: readonly Entry[]): void {
-  const { delivered } = s.out as OutputBuffer;
-  for (const entry of entries) delivered.push(entry);
+  const { committed } = s.out as OutputBuffer;
+  for (const entry of entries) committed.push(entry);
 }
 
 export function emit(s: ReplicaState, event: CoreEvent): void {

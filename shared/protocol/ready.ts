@@ -3,7 +3,7 @@
  *
  * The host calls `replica.step(now, input)` any number of times, then `replica.takeReady()` once, and processes the
  * result in this order: enqueue `write` in the single FIFO write queue, send `sends`, start `reads`, emit `events` and
- * `delivered`. It reports each finished write with `persisted`. The core itself holds back frames that depend on a
+ * `committed`. It reports each finished write with `persisted`. The core itself holds back frames that depend on a
  * write, so `sends` may always go out at once; frames to one peer keep their order. `wakeAt` is the time of the next
  * `tick`.
  */
@@ -208,7 +208,7 @@ export interface Ready {
   readonly reads: readonly Read[];
   readonly disconnects: readonly Disconnect[];
   /** Newly final entries, ascending, without gaps. */
-  readonly delivered: readonly Entry[];
+  readonly committed: readonly Entry[];
   readonly events: readonly CoreEvent[];
   /** The new status if a visible part of it changed (role, leader, members …); otherwise null. */
   readonly status: ReplicaStatus | null;

@@ -169,7 +169,7 @@ export class Replica {
       sends: out.sends,
       reads: out.reads,
       disconnects: out.disconnects,
-      delivered: out.delivered,
+      committed: out.committed,
       events: out.events,
       status: out.statusChanged ? statusOf(s) : null,
       addresses: out.addressesChanged ? addressesToDial(s) : null,

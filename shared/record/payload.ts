@@ -221,11 +221,11 @@ export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload
 export function pendingMessageOf(
   message: Message,
   provisionalSeq: number | null,
-  isSigned: IsSigned,
+  hasEffect: IsSigned,
   personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): PendingMessage {
   const { after, author, id, sentAt } = message;
-  const payload = verifiedPayloadOf(message, isSigned);
+  const payload = verifiedPayloadOf(message, hasEffect);
   const person = personOf(author);
   return {
     id,

@@ -61,7 +61,7 @@ export function describeReady(ready: Ready): string[] {
   for (const { to, message } of ready.sends) lines.push(`-> ${to} ${describeMessage(message)}`);
   for (const read of ready.reads) lines.push(`read ${describeRead(read)}`);
   for (const { peer, reason } of ready.disconnects) lines.push(`disconnects ${peer}: ${reason}`);
-  if (ready.delivered.length > 0) lines.push(`delivers ${describeEntries(ready.delivered)}`);
+  if (ready.committed.length > 0) lines.push(`delivers ${describeEntries(ready.committed)}`);
   for (const event of ready.events) lines.push(`event ${describeEvent(event)}`);
   if (ready.status !== null) lines.push(`status ${describeStatus(ready.status)}`);
   if (ready.addresses !== null)

@@ -458,8 +458,8 @@ export abstract class SimCluster {
     for (const read of ready.reads) queue.queueRead(read);
     this.kickDisk(host, queue);
     for (const { peer, reason } of ready.disconnects) this.#disconnect(host, peer, reason);
-    for (const entry of ready.delivered) this.checkers.onDelivered(host, entry);
-    this.coverage.delivered += ready.delivered.length;
+    for (const entry of ready.committed) this.checkers.onDelivered(host, entry);
+    this.coverage.delivered += ready.committed.length;
     for (const event of inOrder(ready.events)) this.onEvent(host, event);
     this.traceVerdict();
     if (ready.addresses !== null) {

@@ -56,10 +56,10 @@ class Hasty extends Replica {
 
   override takeReady(): Ready {
     const ready = super.takeReady();
-    this.#delivered += ready.delivered.length;
-    const last = ready.delivered.at(-1);
+    this.#delivered += ready.committed.length;
+    const last = ready.committed.at(-1);
     if (last === undefined || this.#delivered < 40) return ready;
-    return { ...ready, delivered: [...ready.delivered, { ...last, seq: last.seq + 1 }] };
+    return { ...ready, committed: [...ready.committed, { ...last, seq: last.seq + 1 }] };
   }
 }
 

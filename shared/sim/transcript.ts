@@ -52,7 +52,7 @@ export class Transcript {
   /** Records the output of a peer's turn. */
   onTurn(id: PeerId, ready: Ready, inspection: Inspection): void {
     for (const { peer, reason } of ready.disconnects) this.show(`${id} refuses ${peer}: ${reason}`);
-    if (ready.delivered.length > 0) this.#onFinal(id, ready.delivered);
+    if (ready.committed.length > 0) this.#onFinal(id, ready.committed);
     for (const event of ready.events) this.#onEvent(id, event);
     const role = describeRole(inspection);
     if (role !== this.#roles.get(id)) this.show(`${id} ${role}`);

@@ -60,7 +60,7 @@ export function traceInput(input: Input, read: PayloadTextReader): PeerTraceEven
 
 /** The events for a peer's decisions, in execution order. */
 export function traceReady(
-  { write, events, delivered, status }: Ready,
+  { write, events, committed, status }: Ready,
   read: PayloadTextReader,
 ): PeerTraceEvent[] {
   const facts: PeerTraceEvent[] = [];
@@ -73,7 +73,7 @@ export function traceReady(
     if (event.kind !== 'provisional') continue;
     facts.push({ kind: 'places', id: event.message.id, place: event.n });
   }
-  const last = delivered.at(-1);
+  const last = committed.at(-1);
   if (last !== undefined) facts.push({ kind: 'finds-final', seq: last.seq });
   return facts;
 }

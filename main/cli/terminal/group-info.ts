@@ -60,7 +60,7 @@ async function lastEditOf({ history }: Peer, message: MessageId): Promise<string
   const author = (await history.find(message))?.author;
   if (author === undefined) return null;
   let text: string | null = null;
-  for await (const entries of history.all({ editsBy: author }, Infinity)) {
+  for await (const entries of history.all({ additionsBy: author }, Infinity)) {
     for (const entry of entries) {
       const payload = payloadOf(entry.body);
       if (payload.kind === 'edit' && payload.message === message && history.isSigned(entry))

@@ -21,7 +21,7 @@ import { Greetings } from '../replica-host/commands/greetings.ts';
 import { ListCommands } from '../replica-host/commands/list-commands.ts';
 import { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import { MessageCommands } from '../replica-host/commands/message-commands.ts';
-import { NOT_READY } from '../replica-host/commands/command-errors.ts';
+import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
 import { Outbox } from '../replica-host/commands/outbox.ts';
 import { OwnAdditions } from '../replica-host/commands/own-additions.ts';
 import { ReducedPictures } from '../replica-host/commands/reduced-pictures.ts';
@@ -111,7 +111,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       push.afterTurn(ready);
     },
     accepted: (message) => outbox.accepted(message),
-    dropped: (id) => outbox.refuse(id, NOT_READY),
+    dropped: (id) => outbox.refuse(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
     isEnding: () => lifecycle.isEnding,

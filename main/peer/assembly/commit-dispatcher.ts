@@ -55,12 +55,12 @@ export class CommitDispatcher {
   }
 
   /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
-  apply({ delivered, events, status: changed }: Ready): void {
+  apply({ committed, events, status: changed }: Ready): void {
     const { access, clocks, forkOffers, lifecycle, members, onFinal, status } = this.#deps;
     clocks.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
-    for (const entry of delivered) this.#applyCommitted(entry, 'live');
+    for (const entry of committed) this.#applyCommitted(entry, 'live');
     this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
     if (status.isDirty) this.#deps.directory.refresh();
@@ -72,7 +72,7 @@ export class CommitDispatcher {
     members.expectVoters();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.consider();
-    if (delivered.length > 0 && !lifecycle.isOver) onFinal?.(delivered);
+    if (committed.length > 0 && !lifecycle.isOver) onFinal?.(committed);
     status.flush(changed);
   }
 
@@ -132,7 +132,7 @@ export class CommitDispatcher {
     }
     // This device's edits are replayed before the control records, so that replaying a deletion finds the edits of the deleted
     // message that were never deleted with it.
-    for await (const edits of history.all({ editsBy: group.self }, commitIndex)) {
+    for await (const edits of history.all({ additionsBy: group.self }, commitIndex)) {
       for (const edit of edits) additions.track(edit);
     }
     for (const kind of ['control-records', 'voters'] as const) {

@@ -5,7 +5,7 @@ import { err, type Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { LogStore } from '../storage/log-store.ts';
-import { NOT_READY } from '../replica-host/commands/command-errors.ts';
+import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { MetadataStore } from '../replica-host/folder-metadata.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
@@ -102,7 +102,7 @@ export class Shutdown {
     core.stop();
     void network.connections?.close();
     void this.#deps.mailbox.close();
-    outbox.refuseQueued(NOT_READY);
+    outbox.refuseQueued(CLOSED_BEFORE_STORED);
     lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
@@ -117,7 +117,7 @@ export class Shutdown {
 
   async #leave(): Promise<void> {
     this.#deps.core.drain();
-    this.#deps.outbox.refuseQueued(NOT_READY);
+    this.#deps.outbox.refuseQueued(CLOSED_BEFORE_STORED);
     await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
   }
@@ -144,7 +144,7 @@ export class Shutdown {
       const { core, lifecycle, outbox } = this.#deps;
       this.#closing = this.#close();
       lifecycle.enter('closing');
-      outbox.refuseQueued(NOT_READY);
+      outbox.refuseQueued(CLOSED_BEFORE_STORED);
       core.reportQueuedMessages();
     }
     return this.#closing;

@@ -36,7 +36,7 @@ import {
 import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import {
-  NOT_READY,
+  CLOSED_BEFORE_STORED,
   badCommandAsync,
   badCommand,
   onlyAdminsCan,
@@ -176,7 +176,7 @@ export class InfoCommands implements GroupInfoHandlers {
     if (bytes === null || pictureTypeOf(bytes) === null) return badCommand(BAD_PICTURE);
     try {
       const intake = await this.#deps.files.startImport();
-      if (intake === null) return err(NOT_READY);
+      if (intake === null) return err(CLOSED_BEFORE_STORED);
       await intake.add(bytes).catch(async (error: unknown) => {
         await intake.drop();
         throw error;

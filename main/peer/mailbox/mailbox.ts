@@ -296,16 +296,16 @@ export class Mailbox {
   }
 
   /** Called after each turn of the replica. */
-  afterTurn({ delivered, events, status }: Ready): void {
+  afterTurn({ committed, events, status }: Ready): void {
     if (this.#deps.members.mail.isEmpty && this.#state === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
     // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
-    if (delivered.length === 0 && events.length === 0 && status === null) return;
+    if (committed.length === 0 && events.length === 0 && status === null) return;
     const service = this.#service;
     const deliveries = this.#state?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
-    for (const entry of delivered) {
+    for (const entry of committed) {
       if (entry.kind === 'voters') this.#checkpointNewVoters(entry);
       else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
     }

@@ -66,8 +66,8 @@ export class Push {
   };
 
   /** Called after each turn of the replica. */
-  afterTurn({ delivered, events, status }: Ready): void {
-    if (delivered.length === 0 && events.length === 0 && status === null) return;
+  afterTurn({ committed, events, status }: Ready): void {
+    if (committed.length === 0 && events.length === 0 && status === null) return;
     void this.#publisher?.then((publisher) => publisher.reconcile());
     if (this.#deps.members.push.all.size === 0) return;
     const pending = events.flatMap((event) =>
@@ -75,7 +75,7 @@ export class Push {
         ? [event.message]
         : [],
     );
-    const committed = delivered.filter((entry) => entry.kind === 'message');
-    void this.#sender?.then((sender) => sender.hearReplica([...committed, ...pending]));
+    const final = committed.filter((entry) => entry.kind === 'message');
+    void this.#sender?.then((sender) => sender.hearReplica([...final, ...pending]));
   }
 }

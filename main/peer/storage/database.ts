@@ -316,7 +316,8 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readControlRecords, readEdits, readFiles, readNotes, readOne, readVoters } = this.#run;
+    const { readControlRecords, readAdditions, readFiles, readNotes, readOne, readVoters } =
+      this.#run;
     const rowsBy = (): IterableIterator<unknown> => {
       if (only === 'control-records') return readControlRecords.iterate(from, to);
       if (only === 'voters') return readVoters.iterate(from, to);
@@ -324,7 +325,7 @@ export class LogDatabase {
       if (only === 'notes') return readNotes.iterate(from, to);
       if (only === 'lists-and-changes') return this.#run.readListsAndChanges.iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
-      return readEdits.iterate(bytesOfHex(only.editsBy), from, to);
+      return readAdditions.iterate(bytesOfHex(only.additionsBy), from, to);
     };
     return rowsBy() as IterableIterator<LogRow>;
   }

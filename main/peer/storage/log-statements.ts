@@ -24,7 +24,7 @@ export interface LogStatements {
   readonly readFiles: SqlStatement;
   readonly readNotes: SqlStatement;
   readonly readListsAndChanges: SqlStatement;
-  readonly readEdits: SqlStatement;
+  readonly readAdditions: SqlStatement;
 }
 
 export function prepareLogStatements(db: SqlDatabase): LogStatements {
@@ -89,7 +89,7 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
            AND seq BETWEEN ? AND ? ORDER BY seq`,
       )
       .raw(),
-    readEdits: db
+    readAdditions: db
       .prepare(
         `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_edits
          WHERE ${IS_ADDITION} AND author = ? AND seq BETWEEN ? AND ?

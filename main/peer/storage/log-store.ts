@@ -65,7 +65,7 @@ export interface EntryRange {
   readonly to: Seq;
   /**
    * Selects entries; without it, all are read. `control-records` are defined in shared/record/record.ts, and `files` are the
-   * records with a file. `editsBy` selects one author's additions: edits, link previews, list options and reduced pictures.
+   * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options and reduced pictures.
    * `lists-and-changes` selects all lists, edits, added options and authors' moves; it is used rarely, and has no index.
    */
   readonly only?:
@@ -74,7 +74,7 @@ export interface EntryRange {
     | 'files'
     | 'notes'
     | 'lists-and-changes'
-    | { readonly editsBy: PeerKey }
+    | { readonly additionsBy: PeerKey }
     | { readonly message: MessageId };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */
   readonly bytesMax: number;

@@ -16,7 +16,7 @@ import { useHits } from '../search/use-search.ts';
 import { thumbnailDataUrl } from './file-parts.tsx';
 
 /** Messages per request. */
-const AT_ONCE = 100;
+const PAGE_SIZE = 100;
 /** With fewer messages than this the list may not scroll, so older ones are loaded unasked. */
 const SCREENFUL = 30;
 
@@ -34,7 +34,7 @@ function addressesIn(row: AnyTextRow): readonly string[] {
 }
 
 export function GalleryLinks({ onClose }: { readonly onClose: () => void }) {
-  const { findOlder, hits, result } = useHits('has:link', AT_ONCE);
+  const { findOlder, hits, result } = useHits('has:link', PAGE_SIZE);
   const changes = useChat(({ conversation }) => conversation.foldedPending.changes);
   const rows = useMemo(
     () =>

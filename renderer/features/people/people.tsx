@@ -29,7 +29,7 @@ import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
 
 /** Minimum number of members for showing the search field. */
-const MANY = 10;
+const SEARCH_MEMBERS_MIN = 10;
 
 export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   const status = useChat((state) => state.status);
@@ -65,7 +65,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
   );
   const { offline, online } = peopleOf(status);
   const count = online.length + offline.length;
-  const isMany = count >= MANY;
+  const isMany = count >= SEARCH_MEMBERS_MIN;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
   const found = { online: online.filter(isFound), offline: offline.filter(isFound) };
   return (

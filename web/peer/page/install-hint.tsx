@@ -22,7 +22,7 @@ const ANSWERED_KEY = 'lockstep install answered';
 const useInstall = create(() => ({
   offer: null as InstallPrompt | null,
   step: 'unasked' as 'unasked' | 'explained' | 'answered',
-  /** The chat in which the note has been on screen, until it is closed. */
+  /** The group in which the hint was shown, until it is closed. */
   seenIn: null as GroupRef | null,
 }));
 

@@ -5,7 +5,7 @@ import { err, ok } from '../../../shared/result.ts';
 export function mailOnlyTransport(): Transport {
   return {
     gateway: { host: 'mailbox.invalid', port: 1 },
-    // The port only fills the peer's records.
+    // Nothing listens: the port is a placeholder.
     listen: ({ host, port }) => Promise.resolve(ok({ host, port: port || 1, address: '' })),
     dial: () => Promise.resolve(err({ kind: 'silent', why: 'the page has only the mailbox' })),
     close: () => Promise.resolve(),

@@ -7,7 +7,7 @@ import type { DeviceId } from '../../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { rankedForDelivery, peopleIn } from '../user/running-group.ts';
+import { rankedForDelivery, personCountOf } from '../user/open-group-snapshot.ts';
 import { awaitedIn } from './device-list.ts';
 import {
   type DeviceNote,
@@ -104,7 +104,7 @@ export class GroupOffers {
     const left = memberships.get(ref);
     if (left === null) return;
     await revokeIssued(left, () => true);
-    if (peopleIn(left) <= 1) return;
+    if (personCountOf(left) <= 1) return;
     const others = memberships.all().filter((membership) => membership.ref !== ref);
     for (const { device, key } of left.siblings) {
       const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };

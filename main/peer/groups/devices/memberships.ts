@@ -13,7 +13,7 @@ import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { type RunningGroup, runningOf } from '../user/running-group.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
@@ -24,7 +24,7 @@ export interface OwnMember extends MemberEntry {
   readonly device: DeviceId;
 }
 
-export interface Membership extends RunningGroup {
+export interface Membership extends OpenGroupSnapshot {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: SharedGroup;
@@ -70,7 +70,7 @@ export class Memberships {
   #of(ref: GroupRef): Membership | null {
     const { deviceStore, manager, store } = this.#deps;
     const group = manager.get(ref);
-    const [running, stored] = [runningOf(group, group?.status), store.group(ref)];
+    const [running, stored] = [openSnapshotOf(group, group?.status), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);

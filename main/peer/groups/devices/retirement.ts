@@ -10,7 +10,7 @@ import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import { wallNow } from '../../clock.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
-import { peopleIn } from '../user/running-group.ts';
+import { personCountOf } from '../user/open-group-snapshot.ts';
 import { hasMoved, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
@@ -180,7 +180,7 @@ function mustFork(membership: Membership): boolean {
   const { own, siblings, status } = membership;
   const voters = new Set(status.lists.flat());
   const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
-  if (!isVoteLost || peopleIn(membership) > 1) return false;
+  if (!isVoteLost || personCountOf(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
   if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
   // One device forks, and the others follow: a voter if one is left, and among those the one with the highest id.

@@ -8,13 +8,17 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 import { inviteGroupId } from '../opening/opening.ts';
-import { allRunning, rankedForDelivery, type RunningGroup } from '../user/running-group.ts';
+import {
+  allOpenSnapshots,
+  rankedForDelivery,
+  type OpenGroupSnapshot,
+} from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
-  readonly via: RunningGroup;
+  readonly via: OpenGroupSnapshot;
   readonly person: PersonKey;
 }
 
@@ -48,15 +52,15 @@ export interface ChatFinderDeps {
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
   /** The open groups, excluding direct chats. */
-  readonly groups: readonly RunningGroup[];
-  readonly chats: readonly RunningGroup[];
+  readonly groups: readonly OpenGroupSnapshot[];
+  readonly chats: readonly OpenGroupSnapshot[];
   /** The invitations of people who are still members. */
   readonly received: readonly Received[];
   readonly #deps: ChatFinderDeps;
 
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
-    const running = allRunning(deps.manager);
+    const running = allOpenSnapshots(deps.manager);
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((via) =>
@@ -96,7 +100,7 @@ export class ChatFinder {
    * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
    * and not even there if the thief of a device may have written that record or used the invite.
    */
-  #isWith({ group, id, peer, status }: RunningGroup, contact: Contact): boolean {
+  #isWith({ group, id, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
@@ -131,7 +135,7 @@ export class ChatFinder {
   }
 
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
-  addresseeOf({ peer, status }: RunningGroup): Contact | null {
+  addresseeOf({ peer, status }: OpenGroupSnapshot): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== selfOf(status)) return null;
     const via = this.groups.find(({ id }) => id === hexOf(terms.group));
@@ -165,7 +169,7 @@ export class ChatFinder {
   }
 
   /** The addressee or the sender of a chat's invitation, in the group where it began. */
-  originOf(chat: RunningGroup): Contact | null {
+  originOf(chat: OpenGroupSnapshot): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.id) ??
@@ -177,7 +181,7 @@ export class ChatFinder {
    * The chat's partner as a contact in up to two groups: the one where the chat began, and the shared group that is most likely to
    * deliver a note. Outside the former, the partner may not yet have an alias by which to recognise the user.
    */
-  partnersIn(chat: RunningGroup): readonly Contact[] {
+  partnersIn(chat: OpenGroupSnapshot): readonly Contact[] {
     const origin = this.originOf(chat);
     const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
     const partners = origin === null ? [] : [origin];
@@ -202,7 +206,7 @@ export class ChatFinder {
 }
 
 /** Null once the other person has left. */
-export function stateOf({ status }: RunningGroup): DirectChatPhase | null {
+export function stateOf({ status }: OpenGroupSnapshot): DirectChatPhase | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
@@ -213,13 +217,13 @@ export function isUnopened({ phase }: GroupSession): boolean {
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
-export function isOrphan(chat: RunningGroup): boolean {
+export function isOrphan(chat: OpenGroupSnapshot): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
   return stateOf(chat) === 'offered' && !isHeld;
 }
 
-function everybodyIn(groups: readonly RunningGroup[]): readonly Contact[] {
+function everybodyIn(groups: readonly OpenGroupSnapshot[]): readonly Contact[] {
   return groups.flatMap((via) =>
     personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
   );

@@ -11,7 +11,7 @@ import { bytesOfHex } from '../../bytes.ts';
 import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinParams, startParams } from '../opening/opening.ts';
-import { type RunningGroup, runningOf } from '../user/running-group.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
@@ -28,14 +28,14 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
 export async function foundChat(
   { manager, settings }: ChatOpenerDeps,
   contact: Contact,
-): Promise<Result<RunningGroup, PeerError>> {
+): Promise<Result<OpenGroupSnapshot, PeerError>> {
   const { via } = contact;
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
   const entered = await manager.enter(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!entered.ok) return notReady(entered.error.message);
-  const chat = runningOf(manager.get(ref));
+  const chat = openSnapshotOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
   const begun = await begin(chat, contact);
   if (!begun.ok) {
@@ -50,7 +50,7 @@ export async function foundChat(
 }
 
 async function begin(
-  { peer }: RunningGroup,
+  { peer }: OpenGroupSnapshot,
   { person, via }: Contact,
 ): Promise<Result<unknown, PeerError>> {
   const { mailbox } = via.status;
@@ -90,7 +90,7 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn({ group, status }: RunningGroup, settings: SettingsStore): NewIdentity {
+function identityIn({ group, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
   const host = must(settings.group(group.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
 }

@@ -9,7 +9,7 @@ import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type HeardNote, NoteBus, writeNote } from '../user/note-bus.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
@@ -42,19 +42,19 @@ export class DirectInbox {
     });
   }
 
-  answer(via: RunningGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
+  answer(via: OpenGroupSnapshot, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
     this.#store.inboxOf(via.id).told = [];
   }
 
-  setBlocked(via: RunningGroup, person: PersonKey, isOn: boolean): void {
+  setBlocked(via: OpenGroupSnapshot, person: PersonKey, isOn: boolean): void {
     const inbox = this.#store.inboxOf(via.id);
     applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the answers to those of the user's devices that lack them. */
-  async tellOwnDevices({ id, peer, status }: RunningGroup): Promise<void> {
+  async tellOwnDevices({ id, peer, status }: OpenGroupSnapshot): Promise<void> {
     const inbox = this.#store.inboxOf(id);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
@@ -71,7 +71,7 @@ export class DirectInbox {
   }
 
   #onNote(
-    via: RunningGroup,
+    via: OpenGroupSnapshot,
     { author, content: note, sentAt }: HeardNote<DirectNote>,
   ): 'done' | 'later' {
     const { id, status } = via;

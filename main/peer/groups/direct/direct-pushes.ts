@@ -4,7 +4,7 @@
  */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
-import { type RunningGroup, runningOf } from '../user/running-group.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
@@ -21,13 +21,13 @@ export class DirectPushes {
   }
 
   notifyInvited(
-    chat: RunningGroup,
-    via: RunningGroup,
+    chat: OpenGroupSnapshot,
+    via: OpenGroupSnapshot,
     devices: readonly PeerKey[],
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = runningOf(chat.group);
+      const now = openSnapshotOf(chat.group);
       return now !== null && stateOf(now) === 'offered';
     };
     for (const device of devices) {

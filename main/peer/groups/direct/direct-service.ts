@@ -22,7 +22,7 @@ import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
-import { type RunningGroup, runningOf } from '../user/running-group.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import {
@@ -170,7 +170,7 @@ export class DirectService {
 
   /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
   async announceLeaving(group: GroupSession): Promise<void> {
-    const chat = runningOf(group);
+    const chat = openSnapshotOf(group);
     if (chat === null || stateOf(chat) !== 'joined') return;
     for (const { person, via } of this.#finder().partnersIn(chat)) {
       const to = currentDevicesOf(person, via.status).map(({ key }) => key);
@@ -237,7 +237,7 @@ export class DirectService {
   }
 
   /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
-  async #advanceOffer(chat: RunningGroup, finder: ChatFinder): Promise<void> {
+  async #advanceOffer(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ id }) => id !== chat.id);
@@ -245,7 +245,7 @@ export class DirectService {
       ({ id, state }) =>
         state === 'joined' || (state === 'offered' && (id < chat.id || isOrphan(chat))),
     );
-    if (better !== undefined) return this.#merge(chat, runningOf(better.group));
+    if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.group));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.id);
@@ -255,7 +255,7 @@ export class DirectService {
 
   /** Invites each of the addressee's devices once, and again if a chat of theirs shows that they have lost the invitation. */
   async #invite(
-    chat: RunningGroup,
+    chat: OpenGroupSnapshot,
     { person, via }: Contact,
     { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
   ): Promise<void> {
@@ -311,7 +311,7 @@ export class DirectService {
     delete offers[chat];
   }
 
-  async #addAliases(chat: RunningGroup, finder: ChatFinder): Promise<void> {
+  async #addAliases(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // A peer that catches up may not have its own aliases yet.
     if (chat.status.progress !== null) return;
@@ -322,14 +322,14 @@ export class DirectService {
   }
 
   /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
-  async #merge(from: RunningGroup, to: RunningGroup | null): Promise<void> {
+  async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
     const [window, { ref }] = [this.#deps.window(), from.group];
     const draft = (): string => window.composer.textOf(ref, undefined);
     this.#isMerging = true;
     if (window.selected === ref && draft() === '') window.select(to.group.ref);
     const isMoved = await moveMessages(from, to, this.#store);
-    const now = runningOf(from.group);
+    const now = openSnapshotOf(from.group);
     if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
     if (draft() !== '') window.composer.returnToDraft({ group: to.group.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.group);
@@ -399,7 +399,7 @@ export class DirectService {
 function aliasesFor(
   chat: string,
   self: PersonKey,
-  groups: readonly RunningGroup[],
+  groups: readonly OpenGroupSnapshot[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
@@ -407,7 +407,7 @@ function aliasesFor(
 }
 
 function send(
-  { peer }: RunningGroup,
+  { peer }: OpenGroupSnapshot,
   note: DirectNote,
   devices: readonly string[],
 ): Promise<string | null> {

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../../shared/result.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { ChatOffer } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
 
@@ -19,6 +19,10 @@ test('first texts are not sealed for a device that was retired after its invitat
   const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
   const via = { status: { members }, peer: { notes: { write } } };
   const offer: ChatOffer = { group: 'cd'.repeat(16), person: ben, told: [ben, stolen], rivals: [] };
-  await sendFirstTexts(chat as unknown as RunningGroup, via as unknown as RunningGroup, offer);
+  await sendFirstTexts(
+    chat as unknown as OpenGroupSnapshot,
+    via as unknown as OpenGroupSnapshot,
+    offer,
+  );
   expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);
 });

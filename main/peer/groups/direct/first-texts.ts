@@ -10,7 +10,7 @@ import { concatBytes, hexOf } from '../../bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { ChatOffer } from './direct-store.ts';
@@ -18,8 +18,8 @@ import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(
-  chat: RunningGroup,
-  via: RunningGroup,
+  chat: OpenGroupSnapshot,
+  via: OpenGroupSnapshot,
   offer: ChatOffer,
 ): Promise<void> {
   const { open } = chat.group;
@@ -44,7 +44,7 @@ export async function sendFirstTexts(
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function isHandedOff({ peer }: RunningGroup, { firstTexts }: ChatOffer): boolean {
+export function isHandedOff({ peer }: OpenGroupSnapshot, { firstTexts }: ChatOffer): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();
@@ -70,7 +70,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
 }
 
 export async function deleteFirstTexts(
-  { peer }: RunningGroup,
+  { peer }: OpenGroupSnapshot,
   { firstTexts }: ChatOffer,
 ): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });

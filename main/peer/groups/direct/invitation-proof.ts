@@ -8,15 +8,15 @@ import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../bytes.ts
 import { provesAlias } from '../../keys/alias.ts';
 import { groupOf, isChatRoots } from '../../keys/group-id.ts';
 import { parseInvite } from '../../keys/invite.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { DirectNote } from './direct-note.ts';
 
 type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
 
 /** `via` is the group that carries the invitation. */
 export function proveInvitation(
-  { peer }: Pick<RunningGroup, 'peer'>,
-  via: Pick<RunningGroup, 'id' | 'status'>,
+  { peer }: Pick<OpenGroupSnapshot, 'peer'>,
+  via: Pick<OpenGroupSnapshot, 'id' | 'status'>,
 ): Pick<InvitationNote, 'salt' | 'sender'> {
   const sender = base64UrlOf(peer.direct.signAlias(via.id, via.status.key));
   return { salt: hexOf(peer.direct.salt), sender };

@@ -2,7 +2,7 @@
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { OpenGroup } from '../open/open-group.ts';
 import type { DirectStore } from './direct-store.ts';
 
@@ -15,8 +15,8 @@ type Text = Extract<MessageRowContent, { kind: 'text' }> & {
 
 /** Resolves with true once all messages have moved. A crash repeats at most one message. */
 export async function moveMessages(
-  from: RunningGroup,
-  to: RunningGroup,
+  from: OpenGroupSnapshot,
+  to: OpenGroupSnapshot,
   store: DirectStore,
 ): Promise<boolean> {
   const [source, target] = [from.group.open, to.group.open];
@@ -37,7 +37,7 @@ export async function moveMessages(
 
 /** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
 export async function ownTextsIn(
-  { group, peer, status }: RunningGroup,
+  { group, peer, status }: OpenGroupSnapshot,
   source: OpenGroup,
 ): Promise<Text[]> {
   // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.

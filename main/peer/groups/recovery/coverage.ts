@@ -8,11 +8,11 @@ import {
   isInviteUsable,
 } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /** Null if a new device could get this group back. The history, and the admission, must come from another device. */
-export function obstacleToRecovery({ group, status }: RunningGroup): UncoveredGroup | null {
+export function obstacleToRecovery({ group, status }: OpenGroupSnapshot): UncoveredGroup | null {
   const { name } = group.card();
   const others = status.members.filter(
     (member) => member.key !== status.key && isCurrentMember(member) && isAdmittedMember(member),
@@ -24,7 +24,7 @@ export function obstacleToRecovery({ group, status }: RunningGroup): UncoveredGr
 }
 
 /** The user's recovery invites that still admit. */
-export function recoveryInvitesIn({ peer }: RunningGroup): readonly InviteView[] {
+export function recoveryInvitesIn({ peer }: OpenGroupSnapshot): readonly InviteView[] {
   const now = wallNow();
   return peer.devices
     .invites()
@@ -32,7 +32,7 @@ export function recoveryInvitesIn({ peer }: RunningGroup): readonly InviteView[]
 }
 
 export async function revokeRecoveryInvites(
-  running: RunningGroup,
+  running: OpenGroupSnapshot,
   isMeant: (invite: string) => boolean,
 ): Promise<void> {
   for (const { key } of recoveryInvitesIn(running)) {
@@ -41,7 +41,7 @@ export async function revokeRecoveryInvites(
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: RunningGroup): boolean {
+export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: OpenGroupSnapshot): boolean {
   const newest = file.groups[id]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }

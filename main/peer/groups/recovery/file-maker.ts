@@ -10,7 +10,7 @@ import { secureRandomBytes } from '../../keys/identity.ts';
 import { x25519PublicKeyOf } from '../../notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { groupTitleOf, ownMemberOf } from '../group-card.ts';
-import { rankedForDelivery, type RunningGroup } from '../user/running-group.ts';
+import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
 import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
@@ -33,7 +33,7 @@ export class FileMaker {
   }
 
   /** Makes a file. Earlier files stay valid until {@link keep} is called. */
-  async make(all: readonly RunningGroup[]): Promise<Result<NewRecoveryFile, PeerError>> {
+  async make(all: readonly OpenGroupSnapshot[]): Promise<Result<NewRecoveryFile, PeerError>> {
     await this.discard(all);
     const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
@@ -54,7 +54,7 @@ export class FileMaker {
   }
 
   /** Called once the user has saved the new file. Revokes all other files. */
-  async keep(all: readonly RunningGroup[]): Promise<void> {
+  async keep(all: readonly OpenGroupSnapshot[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     [this.#store.data.file, this.#draft] = [draft, null];
@@ -63,7 +63,7 @@ export class FileMaker {
       await revokeRecoveryInvites(running, (key) => !has(draft, running, key));
   }
 
-  async discard(all: readonly RunningGroup[]): Promise<void> {
+  async discard(all: readonly OpenGroupSnapshot[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     this.#draft = null;
@@ -74,10 +74,10 @@ export class FileMaker {
   /** Leaves a note with an invite to `newer` in groups that the file opens. */
   async announce(
     file: KnownRecoveryFile,
-    newer: RunningGroup,
-    opened: readonly RunningGroup[],
+    newer: OpenGroupSnapshot,
+    opened: readonly OpenGroupSnapshot[],
   ): Promise<void> {
-    const isInFile = ({ id }: RunningGroup): number =>
+    const isInFile = ({ id }: OpenGroupSnapshot): number =>
       Number(file.groups[id]?.carriers.length === 0);
     const carriers = rankedForDelivery(opened)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
@@ -97,12 +97,12 @@ export class FileMaker {
   }
 }
 
-function has(file: KnownRecoveryFile, { id }: RunningGroup, invite: string): boolean {
+function has(file: KnownRecoveryFile, { id }: OpenGroupSnapshot, invite: string): boolean {
   return file.groups[id]?.invites.includes(invite) === true;
 }
 
 async function inviteTo(
-  { group, id, peer, status }: RunningGroup,
+  { group, id, peer, status }: OpenGroupSnapshot,
   devices: Devices,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });

@@ -10,7 +10,7 @@ import type { Logger } from '../../logger.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import { allRunning, type RunningGroup } from '../user/running-group.ts';
+import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { notReady } from '../error-text.ts';
 import {
@@ -169,16 +169,16 @@ export class RecoveryService {
     });
   }
 
-  #all(): readonly RunningGroup[] {
-    return allRunning(this.#deps.manager);
+  #all(): readonly OpenGroupSnapshot[] {
+    return allOpenSnapshots(this.#deps.manager);
   }
 
-  #isOwn({ id }: RunningGroup, invite: string): boolean {
+  #isOwn({ id }: OpenGroupSnapshot, invite: string): boolean {
     return this.#store.data.file?.groups[id]?.invites.includes(invite) === true;
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #reach(all: readonly RunningGroup[]): ReadonlySet<string> {
+  #reach(all: readonly OpenGroupSnapshot[]): ReadonlySet<string> {
     const { manager, settings } = this.#deps;
     const { file } = this.#store.data;
     if (file === null) return new Set();
@@ -218,7 +218,7 @@ export class RecoveryService {
     const { file, isOfferDismissed, refused } = this.#store.data;
     const all = this.#all();
     const reach = this.#reach(all);
-    const namesOf = (groups: readonly RunningGroup[]): string[] =>
+    const namesOf = (groups: readonly OpenGroupSnapshot[]): string[] =>
       groups.map(({ group }) => group.card().name).sort();
     const opens = namesOf(all.filter(({ id }) => reach.has(id)));
     const view: RecoveryView = {

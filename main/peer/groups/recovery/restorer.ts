@@ -14,7 +14,7 @@ import { withProvenance } from '../devices/device-note.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { RunningGroup } from '../user/running-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
@@ -50,13 +50,13 @@ export class Restorer {
   }
 
   /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
-  isOwn({ groups }: RecoveryContent, all: readonly RunningGroup[]): boolean {
+  isOwn({ groups }: RecoveryContent, all: readonly OpenGroupSnapshot[]): boolean {
     const held = new Set(groups.map(({ link }) => inviteIn(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
   /** Takes each group one step further. */
-  async advance(all: readonly RunningGroup[]): Promise<void> {
+  async advance(all: readonly OpenGroupSnapshot[]): Promise<void> {
     const { data } = this.#deps.store;
     const { restoring } = data;
     if (restoring === null) return;
@@ -101,7 +101,7 @@ export class Restorer {
 
   /** Resolves with whether nothing is left to do in this group. */
   async #tryFinishIn(
-    running: RunningGroup,
+    running: OpenGroupSnapshot,
     cameWith: string,
     restoring: Restoring,
   ): Promise<boolean> {
@@ -145,7 +145,7 @@ function inviteIn(link: string): string | null {
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
 async function newerGroupsIn(
-  { peer, status }: RunningGroup,
+  { peer, status }: OpenGroupSnapshot,
   secret: Uint8Array,
 ): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });

@@ -6,7 +6,7 @@ import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../notes/notes.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
-import { type RunningGroup, runningOf } from './running-group.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';
 
 /** The most deferred notes per group. */
 const HELD_MAX = 64;
@@ -25,14 +25,14 @@ export interface HeardNote<Content> extends Omit<Note, 'content'> {
 export interface NoteBusOptions<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
-  readonly cursorOf: (via: RunningGroup) => NoteCursor;
+  readonly cursorOf: (via: OpenGroupSnapshot) => NoteCursor;
   /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
   readonly onRead: (
-    via: RunningGroup,
+    via: OpenGroupSnapshot,
     cursor: { readonly from: Seq; readonly fork: string },
   ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
-  readonly hear: (via: RunningGroup, note: HeardNote<Content>) => 'done' | 'later';
+  readonly hear: (via: OpenGroupSnapshot, note: HeardNote<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
   readonly log: Logger;
@@ -54,7 +54,7 @@ export class NoteBus<Content> {
   }
 
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
-  async listen(groups: readonly RunningGroup[]): Promise<void> {
+  async listen(groups: readonly OpenGroupSnapshot[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
       if (groups.some((one) => one.group.ref === ref && one.peer === peer)) continue;
       stop?.();
@@ -68,13 +68,13 @@ export class NoteBus<Content> {
   }
 
   /** Resolves once every note that the group has stored by now is handled. */
-  async catchUp(via: RunningGroup): Promise<void> {
+  async catchUp(via: OpenGroupSnapshot): Promise<void> {
     const query = { from: this.#firstUnread(via) };
     for (const note of await via.peer.notes.read(this.#options.channel, query))
       this.#deliver(via, note);
   }
 
-  async #subscribe(via: RunningGroup): Promise<void> {
+  async #subscribe(via: OpenGroupSnapshot): Promise<void> {
     const { channel, onNews, onRead } = this.#options;
     const { group, peer } = via;
     const subscription: Subscription = { peer, held: new Map() };
@@ -92,20 +92,20 @@ export class NoteBus<Content> {
     subscription.stop = peer.notes.subscribe(channel, hear, { from: next });
   }
 
-  #firstUnread(via: RunningGroup): Seq {
+  #firstUnread(via: OpenGroupSnapshot): Seq {
     const { fork, from } = this.#options.cursorOf(via);
     return (fork ?? via.id) === via.status.groupId ? from : 1;
   }
 
-  #deliver({ group }: RunningGroup, note: Note): void {
+  #deliver({ group }: OpenGroupSnapshot, note: Note): void {
     const held = this.#subscriptions.get(group.ref)?.held;
-    if (this.#hear(runningOf(group), note) === 'done') held?.delete(note.id);
+    if (this.#hear(openSnapshotOf(group), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);
   }
 
   /** A note that causes an error must not hide those after it. */
-  #hear(via: RunningGroup | null, note: Note): 'done' | 'later' {
+  #hear(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
     const { channel, hear, log, schema } = this.#options;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';

@@ -3,7 +3,7 @@ import type { PeerError, Rejection, SendOutcome } from '../../../../shared/model
 import { err, type Result } from '../../../../shared/result.ts';
 
 /** The refusal for a request that arrives while the peer is closing. */
-export const NOT_READY: PeerError = {
+export const CLOSED_BEFORE_STORED: PeerError = {
   code: 'NOT_READY',
   message: 'This peer closed before the message was stored. It was not sent.',
   fatal: false,

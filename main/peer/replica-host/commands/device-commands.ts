@@ -29,7 +29,7 @@ import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
-import { badCommandAsync, NOT_READY } from './command-errors.ts';
+import { badCommandAsync, CLOSED_BEFORE_STORED } from './command-errors.ts';
 import type { Outbox } from './outbox.ts';
 
 /** The default lifetime of a device link, milliseconds. */
@@ -94,7 +94,8 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, ticket } = this.#create({ device, until, uses });
-    if (!(await outbox.sendSilently(DEVICE_INVITE, encodeInvite(made)))) return err(NOT_READY);
+    if (!(await outbox.sendSilently(DEVICE_INVITE, encodeInvite(made))))
+      return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [group.roster?.invites.get(made.key), membership.linkWith(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.describe(invite), link });

@@ -14,7 +14,7 @@ import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { MembershipCommands } from './membership-commands.ts';
-import { NOT_READY, badCommand } from './command-errors.ts';
+import { CLOSED_BEFORE_STORED, badCommand } from './command-errors.ts';
 import type { Outbox } from './outbox.ts';
 
 export interface DirectCommandsDeps {
@@ -56,7 +56,7 @@ export class DirectCommands {
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
     if (!invite.ok) return invite;
     const terms = encodeDirectTerms({ ...addressee, invite: invite.value.key });
-    return (await outbox.sendSilently(DIRECT, terms)) ? ok(null) : err(NOT_READY);
+    return (await outbox.sendSilently(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 
   /** The chat's invite link with the current addresses; null except on the device that has begun it. */

@@ -222,7 +222,9 @@ export class ListCommands implements ListHandlers {
   async #additionsTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
     const devices = this.#deps.group.everyDeviceOf(list.author);
     const read = await Promise.all(
-      devices.map((editsBy) => this.#deps.history.read({ only: { editsBy }, from: list.seq, to })),
+      devices.map((additionsBy) =>
+        this.#deps.history.read({ only: { additionsBy }, from: list.seq, to }),
+      ),
     );
     return read.flat();
   }

@@ -42,7 +42,12 @@ import type { ClockMonitor } from '../runtime/clock-monitor.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { badCommandAsync, NOT_READY, badCommand, onlyAdminsCan } from './command-errors.ts';
+import {
+  badCommandAsync,
+  CLOSED_BEFORE_STORED,
+  badCommand,
+  onlyAdminsCan,
+} from './command-errors.ts';
 import type { Outbox } from './outbox.ts';
 
 export const STILL_JOINING: PeerError = {
@@ -89,7 +94,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.listenBeyondLoopback();
     const made = createInvite(identity, terms);
-    if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(NOT_READY);
+    if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(CLOSED_BEFORE_STORED);
     clocks.check();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
@@ -145,7 +150,7 @@ export class MembershipCommands implements MembershipHandlers {
     const [admission, listening] = [group.admission, network.listening];
     if (admission === null || listening === null)
       return err({
-        ...NOT_READY,
+        ...CLOSED_BEFORE_STORED,
         message: 'This peer is not listening, so nobody could use a code.',
       });
     return ok({ ...(await admission.makeJoinCode(identity)), address: listening.address });

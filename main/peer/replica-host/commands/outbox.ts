@@ -16,7 +16,7 @@ import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import { err, ok } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { RecordRequest, SignedSubmission } from '../../record/record-writer.ts';
-import { NOT_READY } from './command-errors.ts';
+import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 
 export interface SendRequest {
   /** Returned with the answer. */
@@ -66,7 +66,7 @@ export class Outbox {
     request: SendRequest,
   ): void {
     if (this.#handlers.isEnding()) {
-      this.#refuse(request, NOT_READY);
+      this.#refuse(request, CLOSED_BEFORE_STORED);
       return;
     }
     const now = wallNow();

@@ -92,11 +92,11 @@ export class OwnAdditions {
           : [],
       );
     const additions = new Map(pending.filter(([, device]) => others.includes(device)));
-    for (const editsBy of others) {
-      for await (const entries of history.all({ editsBy }, status.current().commit)) {
+    for (const additionsBy of others) {
+      for await (const entries of history.all({ additionsBy }, status.current().commit)) {
         for (const { body, id } of entries) {
           const payload = payloadOf(body);
-          if ('message' in payload && payload.message === message) additions.set(id, editsBy);
+          if ('message' in payload && payload.message === message) additions.set(id, additionsBy);
         }
       }
     }

@@ -6,7 +6,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 
 /** An open group with a snapshot of its peer and status. */
-export interface RunningGroup {
+export interface OpenGroupSnapshot {
   readonly group: GroupSession;
   /** The group's id before any fork, hex. */
   readonly id: string;
@@ -16,28 +16,32 @@ export interface RunningGroup {
 }
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
-export function runningOf(
+export function openSnapshotOf(
   group: GroupSession | null,
   reported?: PeerStatus | null,
-): RunningGroup | null {
+): OpenGroupSnapshot | null {
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.directChat.withKnownDeparture(handle.status());
   return { group, id: group.phase.group, peer: handle.latestInstance, status };
 }
 
-export function allRunning(manager: Pick<GroupManager, 'list'>): readonly RunningGroup[] {
-  return manager.list().flatMap((group) => runningOf(group) ?? []);
+export function allOpenSnapshots(
+  manager: Pick<GroupManager, 'list'>,
+): readonly OpenGroupSnapshot[] {
+  return manager.list().flatMap((group) => openSnapshotOf(group) ?? []);
 }
 
-export function peopleIn({ status }: Pick<RunningGroup, 'status'>): number {
+export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {
   return personsOf(status.members).filter(isCurrentMember).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<RunningGroup, 'status'>>(
+export function rankedForDelivery<Group extends Pick<OpenGroupSnapshot, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
-  return groups.toSorted((a, b) => hasMailbox(b) - hasMailbox(a) || peopleIn(b) - peopleIn(a));
+  return groups.toSorted(
+    (a, b) => hasMailbox(b) - hasMailbox(a) || personCountOf(b) - personCountOf(a),
+  );
 }
