@@ -190,7 +190,8 @@ test('the chat opens at its first unread message, also if a few long ones arrive
       await ada.messages.sendText({ text: `${day} ${item}\nhas\nfour\nlines` });
     await ada.mailbox.flush();
     await page.goto(home);
-    const toLatest = page.getByRole('button', { name: t.groups.unread(9) });
+    const toLatest = page.getByRole('button', { name: t.conversation.toLatest });
+    await page.getByText(`${day} 9`).first().waitFor();
     await toLatest.waitFor();
     await page.locator('.list[data-still="true"]').waitFor();
     const [list, first] = await Promise.all(
@@ -198,6 +199,16 @@ test('the chat opens at its first unread message, also if a few long ones arrive
     );
     expect(first.y - list.y).toBeGreaterThanOrEqual(0);
     expect(first.y - list.y).toBeLessThan(100);
-    await phone.tap(toLatest);
+    if (day === 'Monday') await phone.tap(toLatest);
   }
+
+  // The next visit starts below the messages that were on screen.
+  const unread = async () => Number.parseInt(await page.locator('.list-jump-count').innerText());
+  await expect.poll(unread).toBeLessThan(9);
+  const next = 10 - (await unread());
+  await phone.hide(true);
+  await page.goto('about:blank');
+  await page.goto(home);
+  const below = page.locator('.divider-fresh').locator('xpath=following::article[1]');
+  await expect.poll(() => below.innerText()).toContain(`Tuesday ${next}`);
 });

@@ -258,7 +258,18 @@ test('missed messages appear below the unread divider, however they arrive', asy
   const again = await launcher.open({ data: app.data });
   await again.untilOpen();
   const jump = again.page.getByRole('button', { name: t.conversation.toLatest });
-  await expect.poll(() => jump.innerText(), { timeout: LONG_MS }).toContain(t.groups.unread(300));
+  // Those on screen are read, and the others are counted.
+  const counted = async () => {
+    const below = Number(/\d+/.exec(await jump.innerText())?.[0]);
+    const onScreen = await again.conversation.evaluate((element) => {
+      const { bottom } = element.getBoundingClientRect();
+      return [...element.querySelectorAll('article')].filter(
+        (row) => row.innerText.includes('missed') && row.getBoundingClientRect().bottom <= bottom,
+      ).length;
+    });
+    return onScreen > 0 && below + onScreen;
+  };
+  await expect.poll(counted, { timeout: LONG_MS }).toBe(300);
   const divider = again.page.getByRole('separator', { name: t.conversation.freshAloud });
   const list = again.conversation;
   const fromTop = async (): Promise<number> =>

@@ -279,6 +279,19 @@ test('the read position is reported when the user looks and sees something new',
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
 });
 
+test('reading a part marks the last row on screen, final or pending', async () => {
+  const fake = openFake(5);
+  const chat = createChatStore(fake.bridge);
+  await settle();
+  const pending = waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 });
+  fake.emit('message-pending', pending);
+  for (const place of [3, 6, 7]) await chat.actions.readUpTo(place);
+  expect(asked(fake, 'markPartlyRead')).toEqual([
+    { group: 'here', seq: 3 },
+    { group: 'here', seq: 5, pending: pending.id },
+  ]);
+});
+
 test('an empty conversation does not report read position 0', async () => {
   const fake = createFakeBridge();
   const chat = createChatStore(fake.bridge);

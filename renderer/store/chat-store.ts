@@ -29,6 +29,7 @@ import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { DraftAttachments } from './files/draft-attachments.ts';
+import { reportReadPosition, reportReadUpTo } from './read-position.ts';
 import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
 import { topicFor } from './topics.ts';
@@ -62,8 +63,8 @@ export function createChatStore(
   }
   const feed = createFeed(bridge, store, apply);
   const loader = createPageLoader(bridge, store, apply);
-  const stopReadReports = reportReadPosition(bridge, store);
   const requests = createIpcRequests(bridge, () => store.getState().app.selected);
+  const stopReadReports = reportReadPosition(requests, store);
   const draft = createDraftSaver(requests, store);
   const files = new DraftAttachments({ requests, store, apply });
   const fileActions = files.actions;
@@ -153,6 +154,10 @@ function createActions(
     setListSearch: (change) =>
       apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
     setViewingEnd: (isViewingEnd) => apply({ kind: 'attention-changed', isViewingEnd }),
+    readUpTo: async (place) => {
+      const unread = await reportReadUpTo(requests, store, place);
+      if (unread !== null) apply({ kind: 'partly-read', unread });
+    },
     setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
     openDialog: (dialog) => apply({ kind: 'fields-set', dialog }),
     dismissNotice: () => apply({ kind: 'fields-set', notice: null }),
@@ -508,39 +513,6 @@ function createPageLoader(
     if (conversation !== before.conversation) complete();
   });
   return { showRange, close };
-}
-
-/** Reports the selected group's read position to the main process whenever the user sees something new. */
-function reportReadPosition(bridge: LockstepBridge, store: StoreApi<ChatState>): () => void {
-  return store.subscribe((state, before) => {
-    const { app, attention, conversation, phase, status } = state;
-    // A read mark also covers all pending messages, and a cached screen may not show all of them.
-    if (app.selected === null || phase.kind !== 'open' || state.isCached) return;
-    // Before the status and the first entry have arrived, the conversation only appears empty.
-    if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
-    // Missed messages count as read once their end is visible.
-    if (
-      !attention.isViewingEnd ||
-      attention.hasMissedMessages ||
-      attention.seen < conversation.places
-    )
-      return;
-    const isSame =
-      before.app.selected === app.selected && before.conversation.topic === conversation.topic;
-    const wasViewingEnd =
-      before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSame;
-    const isOld =
-      before.attention.seen === attention.seen &&
-      before.conversation.pending.length >= conversation.pending.length;
-    if (wasViewingEnd && isOld && !before.isCached) return;
-    ignoreFailure(
-      bridge.markRead({
-        group: app.selected,
-        seq: conversation.seq,
-        ...topicFilterOf(conversation),
-      }),
-    );
-  });
 }
 
 /** For requests whose failure does not affect the UI. */

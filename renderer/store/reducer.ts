@@ -69,6 +69,7 @@ type OwnEvent =
       readonly rows: readonly Row[];
     }
   | { readonly kind: 'attention-changed'; readonly isViewingEnd: boolean }
+  | { readonly kind: 'partly-read'; readonly unread: number }
   | { readonly kind: 'visit-changed'; readonly isPresent: boolean; readonly now: number }
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
@@ -221,6 +222,10 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
       return applyReferenced(state, event);
     case 'attention-changed':
       return applyAttention(state, event.isViewingEnd);
+    case 'partly-read':
+      return event.unread < state.attention.unseen
+        ? { ...state, attention: { ...state.attention, unseen: event.unread } }
+        : state;
     case 'visit-changed':
       return { ...state, attention: withVisit(state.attention, event) };
     case 'settings-chosen':

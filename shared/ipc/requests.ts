@@ -145,6 +145,11 @@ export const GROUP_REQUESTS = {
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
   markRead: inGroup({ seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) }, done),
+  /** Marks everything up to `seq`, and the pending messages up to `pending`, as read. Answers how many stay unread. */
+  markPartlyRead: inGroup(
+    { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
+    orNull<number>,
+  ),
   /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),

@@ -41,6 +41,7 @@ import { EmptyConversation } from './empty-conversation.tsx';
 import { useHistoryWords } from './history-gap-line.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
+import { useReadProgress } from './use-read-progress.ts';
 import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
 import './message-list.css';
 
@@ -102,6 +103,7 @@ function NumberedList(props: MessageListProps) {
     // Missed messages that just arrived may already extend beyond the viewport.
     if (!isMoving) setViewingEnd(focused && atEnd && (!hasMissedMessages || showsEnd()));
   }, [atEnd, focused, isMoving, hasMissedMessages, setViewingEnd, showsEnd]);
+  useReadProgress(list.virtualizer, list.band.from, focused && !isMoving && !atEnd);
   useEffect(() => {
     if (!isOpening) setOpened(true);
   }, [isOpening]);

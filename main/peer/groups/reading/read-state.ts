@@ -63,7 +63,18 @@ export class ReadState implements ReadStateHandlers {
     return null;
   }
 
-  /** Merges the read marks of another of the user's devices; the higher mark wins. False if nothing has changed. */
+  async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
+    const conversation = this.#conversation;
+    if (conversation === null || this.#options.isRendererStale()) return null;
+    const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
+    const read = conversation.pending.slice(0, end).map(({ author, id }) => [author, id] as const);
+    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#options.onRead();
+    await conversation.unread.recount();
+    const unread = conversation.unread.inView;
+    return unread && unread.count + (unread.pending?.length ?? 0);
+  }
+
+  /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
     const stored = this.#stored();
     if (stored === null) return false;
@@ -79,7 +90,7 @@ export class ReadState implements ReadStateHandlers {
     };
     if (isDeepEqual(known, raised)) return false;
     this.#save(raised);
-    this.#conversation?.unread.markReadElsewhere(raised.readTo, raised.readPending);
+    this.#conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
     return true;
   }
 

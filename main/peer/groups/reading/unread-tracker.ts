@@ -210,8 +210,8 @@ export class UnreadTracker {
     this.recountSoon();
   }
 
-  /** Merges the read marks of another of the user's devices. Pending messages that were read here stay read. */
-  markReadElsewhere(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
+  /** Marks the messages up to these read marks as read. Pending messages that were read before stay read. */
+  raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
     const read = this.#source

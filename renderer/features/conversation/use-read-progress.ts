@@ -1,0 +1,26 @@
+/** Marks messages as read while the user scrolls through them, so that the next visit starts where this one has ended. */
+import { useEffect } from 'react';
+import type { Place } from '../../../shared/view/row.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import type { RowVirtualizer } from './virtual-rows.tsx';
+
+/** A row counts as read once its end has been on screen for this long, milliseconds. */
+const DWELL_MS = 500;
+
+/** `first` is the place of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */
+export function useReadProgress(
+  virtualizer: RowVirtualizer,
+  first: Place,
+  isReading: boolean,
+): void {
+  const { readUpTo } = useActions();
+  const unseen = useChat((state) => (state.isCached ? 0 : state.attention.unseen));
+  const bottom = (virtualizer.scrollOffset ?? 0) + (virtualizer.scrollRect?.height ?? 0);
+  const last = virtualizer.getVirtualItems().findLast(({ end }) => end <= bottom);
+  const place = isReading && last !== undefined ? first + last.index : null;
+  useEffect(() => {
+    if (place === null || unseen === 0) return undefined;
+    const timer = setTimeout(() => void readUpTo(place), DWELL_MS);
+    return () => clearTimeout(timer);
+  }, [place, readUpTo, unseen]);
+}

@@ -1,0 +1,55 @@
+/** Tells the main process how far the user has read in the selected group. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Place } from '../../shared/view/row.ts';
+import type { ChatState } from './chat-state.ts';
+import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
+import { rowCount } from './conversation/rows.ts';
+import type { IpcRequests } from './requests.ts';
+
+/** Marks everything as read whenever the user sees something new at the end. Returns the function that stops this. */
+export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatState>): () => void {
+  return store.subscribe((state, before) => {
+    const { app, attention, conversation, phase, status } = state;
+    // A read mark also covers all pending messages, and a cached screen may not show all of them.
+    if (app.selected === null || phase.kind !== 'open' || state.isCached) return;
+    // Before the status and the first entry have arrived, the conversation only appears empty.
+    if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
+    // Missed messages count as read once their end is visible.
+    if (
+      !attention.isViewingEnd ||
+      attention.hasMissedMessages ||
+      attention.seen < conversation.places
+    )
+      return;
+    const isSame =
+      before.app.selected === app.selected && before.conversation.topic === conversation.topic;
+    const wasViewingEnd =
+      before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSame;
+    const isOld =
+      before.attention.seen === attention.seen &&
+      before.conversation.pending.length >= conversation.pending.length;
+    if (wasViewingEnd && isOld && !before.isCached) return;
+    void requests.markRead({ seq: conversation.seq, ...topicFilterOf(conversation) });
+  });
+}
+
+/**
+ * Marks the rows up to `place` as read, and resolves to the number of messages that stay unread; null if that is unknown or outdated.
+ * A single topic is marked only at its end, because the read marks of pending messages are per author and span all topics.
+ */
+export async function reportReadUpTo(
+  requests: IpcRequests,
+  store: StoreApi<ChatState>,
+  place: Place,
+): Promise<number | null> {
+  const { app, conversation, isCached } = store.getState();
+  if (isCached || conversation.topic !== undefined) return null;
+  const pending = conversation.foldedPending.rows[place - conversation.places - 1]?.id;
+  const seq = pending === undefined ? finalRowAt(conversation, place)?.seq : conversation.seq;
+  if (seq === undefined) return null;
+  const unread = await requests.markPartlyRead({ seq, ...(pending !== undefined && { pending }) });
+  const now = store.getState();
+  const isCurrent =
+    now.app.selected === app.selected && rowCount(now.conversation) === rowCount(conversation);
+  return isCurrent ? unread : null;
+}
