@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { assertNever } from '../shared/assert.ts';
 import { language as spoken } from '../shared/i18n/texts.ts';
+import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
 import { EarlyChat } from './features/direct/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
@@ -96,7 +97,9 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   const phase = useChat((state) => state.phase);
   const { selected, start } = useChat((state) => state.app);
   // Held here so that the form keeps its values after a refused or cancelled attempt.
-  const [typed, setTyped] = useState<Partial<StartFormValues>>({});
+  const [typed, setTyped] = useState<Partial<StartFormValues>>(
+    location.hash === START_GROUP_FRAGMENT ? { mode: 'start' } : {},
+  );
   const earlyChat = useChat(earlyChatId);
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;

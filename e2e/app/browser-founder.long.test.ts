@@ -27,7 +27,6 @@ test.runIf(hasInterface)(
     const { page } = phone.app;
     await phone.app.saveScreenshots('browser-front');
     await phone.tap(page.getByRole('link', { name: siteEnglish.front.inBrowser }));
-    await phone.tap(page.getByRole('button', { name: t.start.start.door }));
     await page.getByLabel(t.start.groupName).fill('Lake weekend');
     await page.getByLabel(t.start.name).fill('Ada');
     await phone.tap(page.locator('form').getByRole('button', { name: t.start.start.button }));

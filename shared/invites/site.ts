@@ -18,3 +18,6 @@ export function parseSite(text: string): string | null {
   const href = URL.canParse(text) ? new URL(text).href : '';
   return href.length <= SITE_CHARACTERS_MAX && SITE.test(href) ? href.replace(/\/+$/, '') : null;
 }
+
+/** With this fragment, the page opens at the form that starts a group. */
+export const START_GROUP_FRAGMENT = '#start';

@@ -113,8 +113,7 @@ export const siteGerman: SiteTexts = {
     all: 'Alle Dateien',
     sources:
       'Hier gibt es noch nichts herunterzuladen. Wenn du die Quellen und Node.js hast, tipp das in ihrem Ordner:',
-    phone:
-      'Die App ist für Computer. Tippe am Handy auf eine Einladung, um im Browser beizutreten.',
+    phone: 'Am Handy musst du nichts installieren. Tippe auf eine Einladung, um beizutreten.',
   },
 
   invitation: {

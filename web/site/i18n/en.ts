@@ -112,7 +112,7 @@ export const siteEnglish = {
     all: 'All files',
     sources:
       'There is nothing to download here yet. If you have the sources and Node.js, type this in their folder:',
-    phone: 'The app is for computers. On a phone, tap an invitation to join in the browser.',
+    phone: 'On a phone there is nothing to install. Tap an invitation to join.',
   },
 
   invitation: {

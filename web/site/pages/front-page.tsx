@@ -1,5 +1,6 @@
 /** The landing page, which introduces Lockstep. */
 import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
+import { START_GROUP_FRAGMENT } from '../../../shared/invites/site.ts';
 import type { SiteBuild } from '../build.ts';
 import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
@@ -35,7 +36,7 @@ export function FrontPage(props: {
           <Downloads build={build} texts={texts} />
           {build.startsGroups && (
             <p>
-              <a className="button" href={`${relativeSiteRoot(place)}app/`}>
+              <a className="button" href={`${relativeSiteRoot(place)}app/${START_GROUP_FRAGMENT}`}>
                 {texts.front.inBrowser}
               </a>
             </p>
