@@ -182,7 +182,12 @@ function MessageParts(
               onToggle={() => props.onToggle(props.id)}
             />
           )}
-          {(props.part === 'alone' || props.part === 'end') && number}
+          {(props.part === 'alone' || props.part === 'end') && (
+            <div className="bubble-foot">
+              {deliveryLineOf(props)}
+              {number}
+            </div>
+          )}
         </Bubble>
       ) : (
         <>
@@ -273,8 +278,9 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
   const { id, isActive, name, content } = props;
   const { file, isEdited, isUnsigned, linkPreview, list, mentions, re, reactions, text } = content;
   const { open } = useMessagePopups();
+  const isTouch = useIsTouch();
   // An album's bubble has the caption at its end.
-  const hasText = !useIsTouch() || props.part === 'alone';
+  const hasText = !isTouch || props.part === 'alone';
   return (
     <div className="row-body">
       {re !== undefined && <Quote id={re} isTabbable={isActive} />}
@@ -323,9 +329,14 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
       {reactions !== undefined && (
         <Reactions message={id} reactions={reactions} self={props.self} isTabbable={isActive} />
       )}
-      {hasDeliveryLine(props) && <p className="row-delivery">{describeState(props).delivery}</p>}
+      {!isTouch && deliveryLineOf(props)}
     </div>
   );
+}
+
+function deliveryLineOf(row: MessageLineProps) {
+  const isShown = isText(row) && hasDeliveryLine(row);
+  return isShown && <p className="row-delivery">{describeState(row).delivery}</p>;
 }
 
 function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): boolean {

@@ -42,6 +42,7 @@ export function EarlyRow(
       {!isTouch && <span className="row-time">{time}</span>}
     </header>
   );
+  const delivery = isOwn && props.isLast && <p className="row-delivery">{state}</p>;
   const body = (
     <div className="row-body">
       <div className="early-text">
@@ -50,7 +51,7 @@ export function EarlyRow(
           <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
         )}
       </div>
-      {isOwn && props.isLast && <p className="row-delivery">{state}</p>}
+      {!isTouch && delivery}
     </div>
   );
   return (
@@ -66,7 +67,10 @@ export function EarlyRow(
       {isTouch ? (
         <Bubble colour={face.colour} head={head}>
           {body}
-          {number}
+          <div className="bubble-foot">
+            {delivery}
+            {number}
+          </div>
         </Bubble>
       ) : (
         <>
