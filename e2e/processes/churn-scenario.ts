@@ -128,7 +128,7 @@ class Story {
     await this.#everybodyGoes(this.#first);
     for (let days = this.#random.between(1, 4); days > 0; days--) await this.#day();
     const everybody = [...this.#first, ...this.#newcomers];
-    this.#note('everybody is back');
+    this.#narrate('everybody is back');
     await restartPeers(group, everybody);
     this.violations.push(...(await group.waitForConvergence(restMsMax, 'any')));
     if (this.violations.length > 0) return;
@@ -158,20 +158,20 @@ class Story {
     const random = this.#random;
     this.#days += 1;
     const back = this.#whoIsBack();
-    this.#note(`day ${this.#days}: ${back.join(', ')}`);
+    this.#narrate(`day ${this.#days}: ${back.join(', ')}`);
     await restartPeers(this.#group, back);
     const newcomers = random.chance(0.3) ? this.#newIds(random.between(1, 2)) : [];
     await Promise.all(
       newcomers.map((id) => {
         const host = random.pick(back);
-        this.#note(`${id} joins through ${host}`);
+        this.#narrate(`${id} joins through ${host}`);
         return joinThrough(this.#group, id, host);
       }),
     );
     const up = [...back, ...newcomers];
     if (await this.#talk(up)) this.#quorumDays += 1;
     if (this.#evicts && random.chance(0.5)) {
-      this.#note('a long day');
+      this.#narrate('a long day');
       await pause(shortEvictionMs + random.between(500, 1_500));
       await this.#talk(up);
     }
@@ -230,7 +230,7 @@ class Story {
         atMs += random.chance(0.3) ? 0 : random.between(0, pauseMsMax);
         const dies = random.chance(0.1);
         await pause(atMs);
-        this.#note(`${id} ${dies ? 'dies' : 'quits'}`);
+        this.#narrate(`${id} ${dies ? 'dies' : 'quits'}`);
         await (dies ? this.#group.peer(id).kill() : quit(this.#group, id));
       }),
     );
@@ -244,7 +244,7 @@ class Story {
       .map(({ id }) => id);
   }
 
-  #note(what: string): void {
+  #narrate(what: string): void {
     this.#diary.push(`${(performance.now() - this.#begun).toFixed(0).padStart(6)} ms  ${what}`);
   }
 }

@@ -253,7 +253,7 @@ async function explainStay(store: SettingsStore): Promise<void> {
  * explained only when the notification was shown, which not every system can do.
  */
 async function explain(store: SettingsStore, text: NotificationText): Promise<void> {
-  if (!store.closingExplained()) await showNotification(text, () => store.noteClosingExplained());
+  if (!store.closingExplained()) await showNotification(text, () => store.trackClosingExplained());
 }
 
 interface NotificationText {

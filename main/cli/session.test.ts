@@ -24,7 +24,7 @@ class FakePeer {
   opening: Promise<void> = Promise.resolve();
   tell: (event: PeerEvent) => void = () => undefined;
   onFinal: (entries: readonly Entry[]) => void = () => undefined;
-  unaccepted = 0;
+  unacceptedCount = 0;
   stored: readonly Entry[] = [];
   left = 0;
   /** Resolves when the peer has left. */
@@ -204,12 +204,12 @@ describe('the end of input', () => {
     const { exit } = await open();
     const lefts: number[] = [];
     input?.line('hello');
-    peer.unaccepted = 1;
+    peer.unacceptedCount = 1;
     input?.end();
     // Anything that is not blocked finishes within one event loop turn.
     await turn();
     lefts.push(peer.left);
-    peer.unaccepted = 0;
+    peer.unacceptedCount = 0;
     accept(1);
     await turn();
     lefts.push(peer.left);
@@ -229,11 +229,11 @@ describe('the end of input', () => {
   test.each([
     ['stored', 0, 0],
     ['not even stored', 1, 1],
-  ])('times out on a message that is %s', async (_what, unaccepted, code) => {
+  ])('times out on a message that is %s', async (_what, unacceptedCount, code) => {
     const { exit } = await open();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     accept(1);
-    peer.unaccepted = unaccepted;
+    peer.unacceptedCount = unacceptedCount;
     input?.end();
     await vi.advanceTimersByTimeAsync(9_999);
     // Progress resets the timeout.
@@ -249,16 +249,16 @@ describe('the end of input', () => {
 describe('input', () => {
   test('pauses while too many sends are not yet persisted', async () => {
     await open();
-    peer.unaccepted = 8_191;
+    peer.unacceptedCount = 8_191;
     input?.line('a');
     expect(flow).toEqual([]);
-    peer.unaccepted = 8_192;
+    peer.unacceptedCount = 8_192;
     input?.line('b');
     input?.line('c');
-    peer.unaccepted = 4_097;
+    peer.unacceptedCount = 4_097;
     accept(1);
     expect(flow).toEqual(['pause']);
-    peer.unaccepted = 4_096;
+    peer.unacceptedCount = 4_096;
     accept(2);
     expect(flow).toEqual(['pause', 'resume']);
   });

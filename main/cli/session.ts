@@ -242,8 +242,8 @@ export class HeadlessSession {
   }
 
   /** Number of sends that are not persisted yet. */
-  get #unaccepted(): number {
-    return this.#peer?.unaccepted ?? 0;
+  get #unacceptedCount(): number {
+    return this.#peer?.unacceptedCount ?? 0;
   }
 
   #readInput(input: LineInput): void {
@@ -252,7 +252,7 @@ export class HeadlessSession {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const behind = this.#interface?.idle?.() ?? null;
-        const isFree = !this.#output.overfull && this.#unaccepted < UNACCEPTED_MAX;
+        const isFree = !this.#output.overfull && this.#unacceptedCount < UNACCEPTED_MAX;
         if (isFree && behind === null) return;
         this.#inputPaused = true;
         input.pause();
@@ -267,7 +267,7 @@ export class HeadlessSession {
   }
 
   #maybeResumeInput(): void {
-    if (!this.#inputPaused || this.#unaccepted > UNACCEPTED_MAX / 2) return;
+    if (!this.#inputPaused || this.#unacceptedCount > UNACCEPTED_MAX / 2) return;
     if (this.#output.overfull) {
       void this.#resumeWithRoom();
       return;
@@ -290,7 +290,7 @@ export class HeadlessSession {
     await this.#interface?.idle?.();
     await this.#ownShown();
     await this.#peer?.mailbox.finishUploads();
-    if (this.#unaccepted > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
+    if (this.#unacceptedCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
 
@@ -300,7 +300,7 @@ export class HeadlessSession {
       let timer: NodeJS.Timeout | undefined;
       const check = (): void => {
         clearTimeout(timer);
-        const stored = this.#unaccepted === 0 && this.#ownPending.size === 0;
+        const stored = this.#unacceptedCount === 0 && this.#ownPending.size === 0;
         if (stored && this.#shown >= this.#final) resolve();
         else timer = setTimeout(resolve, OWN_FINAL_MS);
       };

@@ -76,7 +76,7 @@ export async function sourceOfLog({
   };
   try {
     for await (const entries of readExportEntries(log)) {
-      for (const entry of entries) people.note(entry);
+      for (const entry of entries) people.track(entry);
       view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
@@ -119,13 +119,13 @@ class MembersFromLog {
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
-  note(entry: Entry): void {
+  track(entry: Entry): void {
     if (entry.kind === 'voters') {
       const voters = votersIn(entry);
       for (const voter of voters) this.#members.set(voter.key, voter);
       const keys = voters.map(({ key }) => key);
       this.#roster.applyVoters(entry.seq, keys);
-      this.#state.noteVoters(entry.seq, voters);
+      this.#state.trackVoters(entry.seq, voters);
     } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
       this.#state.applyCommitted(entry);
       this.#roster.applyCommitted(entry);
@@ -155,7 +155,7 @@ class MembersFromLog {
         this.#pendingNames.set(key, payload.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
       }
-      this.#info.noteDecoded(message, this.#roster);
+      this.#info.trackDecoded(message, this.#roster);
       return topic === undefined ? message : { ...message, topic };
     });
   }

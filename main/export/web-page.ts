@@ -106,7 +106,7 @@ class PageWriter {
       : '';
     if (begins) this.#day = day;
     this.#above = row;
-    if (!isExportedMessage(row)) return section + this.#note(row);
+    if (!isExportedMessage(row)) return section + this.#systemRow(row);
     const header = sharesHeader ? '' : this.#header(row, isLate);
     const number = `<a class="number" href="#n${row.seq}">${row.seq}</a>`;
     const body = `<div>${this.#body(row, answered)}</div>`;
@@ -122,7 +122,7 @@ class PageWriter {
     return above.topic === row.topic && Math.abs(row.sentAt - above.sentAt) <= TOGETHER_MS;
   }
 
-  #note(row: Row): string {
+  #systemRow(row: Row): string {
     return `<p class="note" id="n${row.seq}">${escapeExportHtml(exportedRowText(row, this.#names))}</p>\n`;
   }
 

@@ -274,7 +274,7 @@ export class Lab {
       this.#scenarios.onListLine(id, line);
     switch (line.event) {
       case 'facts':
-        for (const fact of line.facts) this.#note(id, fact);
+        for (const fact of line.facts) this.#track(id, fact);
         this.#emit(...line.facts);
         return;
       case 'invite':
@@ -302,7 +302,7 @@ export class Lab {
     this.#checkSoon();
   }
 
-  #note(id: PeerId, fact: ReportedTraceEvent): void {
+  #track(id: PeerId, fact: ReportedTraceEvent): void {
     // A process's last output may arrive after its exit.
     if (this.#running.has(id)) this.#scenarios.onTraceEvent(id, fact);
     if (fact.kind !== 'begins') return;

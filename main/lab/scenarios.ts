@@ -80,7 +80,7 @@ export class Scenarios {
 
   /** Records a peer's output line, if it concerns the seat race's list. */
   onListLine(id: PeerId, line: ListOutputLine): void {
-    this.#race?.note(id, line);
+    this.#race?.track(id, line);
     this.checkAwaited();
   }
 

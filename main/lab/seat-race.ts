@@ -34,7 +34,7 @@ export class SeatRace {
     this.question = question;
   }
 
-  note(peer: PeerId, line: ListOutputLine): void {
+  track(peer: PeerId, line: ListOutputLine): void {
     if (line.event === 'result') {
       this.results.set(
         peer,

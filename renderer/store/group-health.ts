@@ -5,7 +5,7 @@
 import type { PeerStatus } from '../../shared/model.ts';
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { canPostMail, usesMailbox } from '../../shared/mailbox/reach.ts';
+import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { selfOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';

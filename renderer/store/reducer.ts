@@ -17,7 +17,7 @@ import {
   type RowsChange,
   type Settings,
 } from '../../shared/ipc/contract.ts';
-import { usesMailbox } from '../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../shared/mailbox/availability.ts';
 import {
   type FileState,
   isLive,

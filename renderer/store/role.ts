@@ -3,7 +3,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { PeerId, PeerStatus } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
 import { formatTime } from '../text/dates.ts';
-import { isDhtAddress } from '../text/reach.ts';
+import { isDhtAddress } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
 import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
 

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { hasJoined, noteAccepted, noteJoined, takeAccepted } from './site-storage.ts';
+import { hasJoined, trackAccepted, trackJoined, takeAccepted } from './site-storage.ts';
 
 test('an accepted name counts once, and for its own invite only', () => {
-  noteAccepted('one', 'Mia Wong');
+  trackAccepted('one', 'Mia Wong');
   expect([takeAccepted('one'), takeAccepted('one')]).toEqual(['Mia Wong', null]);
-  noteAccepted('one', 'Mia Wong');
+  trackAccepted('one', 'Mia Wong');
   expect([takeAccepted('two'), takeAccepted('one')]).toEqual([null, null]);
 });
 
 test('every joined group is remembered until it is found missing', () => {
   expect(hasJoined()).toBe(false);
-  for (const group of ['lake', 'choir', 'chess']) noteJoined(group, true);
-  noteJoined('chess', false);
+  for (const group of ['lake', 'choir', 'chess']) trackJoined(group, true);
+  trackJoined('chess', false);
   expect(['lake', 'choir', 'chess', undefined].map((group) => hasJoined(group))).toEqual([
     true,
     true,

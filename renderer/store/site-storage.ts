@@ -17,7 +17,7 @@ export function ifStored<T>(use: () => T): T | null {
 }
 
 /** Records whether this browser is a member of the group or awaits admission. */
-export function noteJoined(group: string, isJoined: boolean): void {
+export function trackJoined(group: string, isJoined: boolean): void {
   ifStored(() =>
     isJoined ? localStorage.setItem(JOINED + group, '') : localStorage.removeItem(JOINED + group),
   );
@@ -31,7 +31,7 @@ export function hasJoined(group = ''): boolean {
 }
 
 /** Records that the user has accepted the invite under this name on the invitation page. */
-export function noteAccepted(ticket: string, name: string): void {
+export function trackAccepted(ticket: string, name: string): void {
   ifStored(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
 }
 

@@ -2,7 +2,7 @@
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
 import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { addressScopeOf } from './reach.ts';
+import { addressScopeOf } from './address-scope.ts';
 
 /** The link's seed addresses, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {

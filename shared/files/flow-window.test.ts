@@ -4,7 +4,7 @@ import { CongestionWindow } from './flow-window.ts';
 /** The window size after many repetitions of these round-trip times. */
 function after(answersMs: readonly number[]): number {
   const window = new CongestionWindow();
-  for (let i = 0; i < 200; i++) window.note(answersMs[i % answersMs.length] ?? 0);
+  for (let i = 0; i < 200; i++) window.addSample(answersMs[i % answersMs.length] ?? 0);
   return window.bytes;
 }
 
@@ -16,8 +16,8 @@ test('the window is small on a congested connection and large on an idle one, ev
 
 test('one very late PING reply shrinks the window', () => {
   const window = new CongestionWindow();
-  window.note(1);
+  window.addSample(1);
   const before = window.bytes;
-  window.note(300);
+  window.addSample(300);
   expect(window.bytes).toBe(before / 2);
 });

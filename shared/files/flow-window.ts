@@ -23,7 +23,7 @@ export class CongestionWindow {
   #late = 0;
 
   /** Records the round-trip time of a PING. */
-  note(pingMs: number): void {
+  addSample(pingMs: number): void {
     this.#bestMs = Math.min(this.#bestMs, pingMs);
     const lateMs = pingMs - this.#bestMs;
     if (lateMs <= DELAY_TARGET_MS) {

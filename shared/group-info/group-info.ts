@@ -163,7 +163,7 @@ export class GroupInfo {
   }
 
   /** Like {@link applyPending}, for a decoded message whose signature is already verified. */
-  noteDecoded(
+  trackDecoded(
     { author, device = author, id, payload, sentAt }: PendingMessage,
     rights: Pick<Rights, 'admins'>,
   ): void {

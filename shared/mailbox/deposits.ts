@@ -41,7 +41,7 @@ export class Deposits {
 
   served(relay: string, id: string, createdAt: number, { monotonic }: Now): void {
     const sighting = this.#sighting(id);
-    this.#noteChecked(relay, id, monotonic);
+    this.#trackChecked(relay, id, monotonic);
     if (sighting.relays.has(relay)) return;
     sighting.createdAt = createdAt;
     sighting.relays.add(relay);
@@ -140,11 +140,11 @@ export class Deposits {
       now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= CHECK_MS;
     const event = [live[0]?.event, oldest?.event].find((one) => one !== undefined && isDue(one));
     if (event === undefined) return null;
-    this.#noteChecked(relay, event, now.monotonic);
+    this.#trackChecked(relay, event, now.monotonic);
     return event;
   }
 
-  #noteChecked(relay: string, event: string, monotonic: number): void {
+  #trackChecked(relay: string, event: string, monotonic: number): void {
     const times = this.#checkedAt.get(relay) ?? new Map<string, number>();
     if (times.size >= EVENTS_MAX) times.clear();
     this.#checkedAt.set(relay, times.set(event, monotonic));

@@ -124,11 +124,11 @@ export class MailMachine {
     this.#deposits.served(relay, id, createdAt, now);
     if (device.member.key === this.group.self) this.stored(createdAt);
     else if (tag === null) this.#known(device).isIn = true;
-    else this.#noteRequest(device, relay, createdAt, now);
+    else this.#trackRequest(device, relay, createdAt, now);
   }
 
   /** Records a join request. Until a device has joined, it posts no other events. */
-  #noteRequest(device: Device, relay: string, createdAt: number, { wall }: Now): void {
+  #trackRequest(device: Device, relay: string, createdAt: number, { wall }: Now): void {
     const known = this.#known(device);
     if (createdAt === known.askedAt) known.askedOn = [...new Set([...known.askedOn, relay])];
     if (known.isIn || createdAt <= known.askedAt) return;
@@ -158,7 +158,7 @@ export class MailMachine {
     const isNewest = !isOwn && this.#applyReceipt(letter, now);
     const contents = this.#contentsOf(letter, final);
     if (welcome === null) {
-      this.#noteStored(letter, events, contents);
+      this.#trackStored(letter, events, contents);
     } else {
       // The records in this device's own welcome are assumed to be posted for all other devices.
       const to = this.group.devices.map(({ member }) => recipientOf(member.key));
@@ -191,7 +191,7 @@ export class MailMachine {
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       this.requireReceipt('due');
-      this.pacing.heardText(now.monotonic);
+      this.pacing.trackText(now.monotonic);
       this.#reading.mailedTo = this.group.commit;
       this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
     }
@@ -215,7 +215,7 @@ export class MailMachine {
     };
   }
 
-  #noteStored(letter: LetterFacts, events: readonly string[], contents: LetterContents): void {
+  #trackStored(letter: LetterFacts, events: readonly string[], contents: LetterContents): void {
     if (contents.ids.length === 0 && contents.runs.length === 0) return;
     this.#deposits.opened(events, contents);
     if (letter.welcome === null) return;
@@ -230,7 +230,7 @@ export class MailMachine {
     this.#advanceClock(letter, now);
     const commit = Math.min(letter.receipt.commit, this.group.commit);
     const believed = { ...letter, receipt: { ...letter.receipt, commit } };
-    this.#noteStored(believed, events, this.#contentsOf(believed, commit));
+    this.#trackStored(believed, events, this.#contentsOf(believed, commit));
   }
 
   /**
@@ -369,7 +369,7 @@ export class MailMachine {
     for (const { createdAt, id, storedAt } of events)
       for (const relay of storedAt) this.#deposits.served(relay, id, createdAt, now);
     const ids = events.map(({ id }) => id);
-    this.#noteStored(letter, ids, this.#contentsOf(letter, Infinity));
+    this.#trackStored(letter, ids, this.#contentsOf(letter, Infinity));
     if (this.#isForAll(job))
       [state.postedAt, this.#reading.toldTo] = [now.wall, letter.receipt.readTo];
     if (job.kind === 'records' && job.task === 'repair') {

@@ -64,7 +64,7 @@ export class Pacing {
     this.#dueSince.delete(task);
   }
 
-  heardText(now: number): void {
+  trackText(now: number): void {
     this.#livelyUntil = now + LIVELY_MS;
   }
 

@@ -85,7 +85,7 @@ export function numberWrite(s: ReplicaState, { ops, urgent }: OutputBuffer): Wri
 }
 
 /** The disk has stored every write up to this number. */
-export function noteStored(s: ReplicaState, upTo: number): void {
+export function trackStored(s: ReplicaState, upTo: number): void {
   const writes = s.writes as Writes;
   writes.stored = Math.max(writes.stored, upTo);
 }
@@ -215,11 +215,11 @@ export function emit(s: ReplicaState, event: CoreEvent): void {
 }
 
 /** Includes the status in the next `Ready`. */
-export function noteStatusChange(s: ReplicaState): void {
+export function trackStatusChange(s: ReplicaState): void {
   (s.out as OutputBuffer).statusChanged = true;
 }
 
 /** Includes the addresses to dial in the next `Ready`. */
-export function noteAddressChange(s: ReplicaState): void {
+export function trackAddressChange(s: ReplicaState): void {
   (s.out as OutputBuffer).addressesChanged = true;
 }

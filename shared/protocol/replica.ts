@@ -36,7 +36,7 @@ import { addressesToDial, onAddresses } from './membership/addresses.ts';
 import {
   resetAfterPause,
   updateSuspicions,
-  noteReported,
+  trackReported,
   onPeerDisconnected,
   onPeerConnected,
   refusalOf,
@@ -59,21 +59,21 @@ import {
   type AfterWrite,
   afterWrites,
   runDeferredActions,
-  noteAddressChange,
-  noteStatusChange,
-  noteStored,
+  trackAddressChange,
+  trackStatusChange,
+  trackStored,
   numberWrite,
   send,
   takeOutput,
 } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { observeEpochNumber, notePromiseStored } from './election/promise.ts';
-import { isGroupActivity, isGroupIdle, noteGroupActivity } from './election/idle.ts';
+import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
+import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
 import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
 import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/sequencer.ts';
 import {
   nextElectionTimer,
-  noteEpochRaise,
+  trackEpochRaise,
   epochRaiseDelayMs,
   waitForPropagation,
 } from './election/candidacy.ts';
@@ -134,8 +134,8 @@ export class Replica {
   /** Starts from the persisted state. */
   constructor(start: ReplicaStart) {
     this.#state = new ReplicaState(start);
-    noteAddressChange(this.#state);
-    noteStatusChange(this.#state);
+    trackAddressChange(this.#state);
+    trackStatusChange(this.#state);
   }
 
   /** Takes one input at monotonic time `now` (milliseconds, never decreasing). */
@@ -149,7 +149,7 @@ export class Replica {
     const pause = s.config.heartbeatMs * s.config.floorIntervals;
     const isLate = now > this.#wakeAt + s.config.heartbeatMs;
     if (isLate && last !== null && now - last > pause) resetAfterPause(s);
-    if (isGroupActivity(input)) noteGroupActivity(s);
+    if (isGroupActivity(input)) trackGroupActivity(s);
     dispatch(s, input);
     drainAfter(s);
     if (affectsRole(input)) reevaluateRole(s);
@@ -159,7 +159,7 @@ export class Replica {
   takeReady(): Ready {
     const s = this.#state;
     drainAfter(s);
-    if (s.out.statusChanged) noteGroupActivity(s);
+    if (s.out.statusChanged) trackGroupActivity(s);
     flush(s);
     drainAfter(s);
     const out = takeOutput(s);
@@ -269,7 +269,7 @@ function dispatch(s: ReplicaState, input: Input): void {
       onMail(s, input.mail);
       break;
     case 'persisted':
-      noteStored(s, input.upTo);
+      trackStored(s, input.upTo);
       break;
     case 'submit':
       onSubmitOwn(s, input);
@@ -322,15 +322,15 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
     case 'refuse':
       return onPreVoteReply(s, peer, message);
     case 'prepare':
-      noteOwn(s, peer, message.epoch);
+      trackOwn(s, peer, message.epoch);
       return onPrepare(s, peer, message);
     case 'promise':
-      noteReported(s, peer, message.epoch);
+      trackReported(s, peer, message.epoch);
       return onPromise(s, from, message);
     case 'reject':
       return onReject(s, from, message);
     case 'coordinator':
-      if (message.lead.kind === 'established') noteOwn(s, peer, message.lead.epoch);
+      if (message.lead.kind === 'established') trackOwn(s, peer, message.lead.epoch);
       return onCoordinator(s, from, message);
     case 'submit':
       return onSubmit(s, peer, message);
@@ -346,7 +346,7 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
         compareEpochs(message.epoch, s.known.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
         isTrustedPeer(s, peer)
       ) {
-        noteReported(s, peer, message.epoch);
+        trackReported(s, peer, message.epoch);
       }
       return leading === null ? undefined : onAck(s, leading, from, message);
     case 'behind':
@@ -372,8 +372,8 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
 }
 
 /** A candidate or leader persists the promise for its own epoch before announcing it, so record that promise (S7). */
-function noteOwn(s: ReplicaState, peer: PeerState, epoch: Epoch): void {
-  if (epoch.leader === peer.id) noteReported(s, peer, epoch);
+function trackOwn(s: ReplicaState, peer: PeerState, epoch: Epoch): void {
+  if (epoch.leader === peer.id) trackReported(s, peer, epoch);
 }
 
 /** REJECT of a PREPARE, or of this leader's epoch by a peer with a higher promise (E2). */
@@ -490,7 +490,7 @@ function maybePrepareAbove(s: ReplicaState): void {
   if (s.now - role.refusedSince < epochRaiseDelayMs(s)) return;
   role.refusedSince = null;
   if (!isQuorumOfEach(s, activeVoterIds(s), (id) => isConnected(s, id))) return;
-  noteEpochRaise(s);
+  trackEpochRaise(s);
   prepare(s);
 }
 
@@ -526,7 +526,7 @@ function perform(s: ReplicaState, action: AfterWrite): void {
       onOwnStored(s, action.epoch, action.seq);
       return;
     case 'promise-stored':
-      notePromiseStored(s, action.epoch);
+      trackPromiseStored(s, action.epoch);
       return;
     case 'own-promise':
       onOwnPromise(s, action.epoch);

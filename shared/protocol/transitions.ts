@@ -13,7 +13,7 @@ import {
 } from './membership/membership.ts';
 import { type ProvisionalRun, sameRun } from './messages.ts';
 import { clearProvisionalPositions } from './replication/ordering.ts';
-import { afterWrites, broadcast, noteStatusChange } from './output.ts';
+import { afterWrites, broadcast, trackStatusChange } from './output.ts';
 import { sendHeartbeatsSoon } from './peers.ts';
 import { raisePromise } from './election/promise.ts';
 import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
@@ -22,7 +22,7 @@ import {
   resetElectionBackoff,
   forgetWinner,
   cancelCampaign,
-  noteLostLead,
+  trackLostLead,
   waitForWinner,
   clearElectionDelay,
 } from './election/candidacy.ts';
@@ -43,7 +43,7 @@ function changeRole(s: ReplicaState, role: RoleState): void {
   forgetOrder(s);
   cancelCampaign(s);
   resetRequestTimers(s);
-  noteStatusChange(s);
+  trackStatusChange(s);
   // Other peers base decisions on which leader this one follows.
   sendHeartbeatsSoon(s);
 }
@@ -59,7 +59,7 @@ export function endAttempt(s: ReplicaState): void {
 
 export function becomeLeaderless(s: ReplicaState): void {
   if (s.role.kind === 'leaderless') return;
-  noteLostLead(s);
+  trackLostLead(s);
   changeRole(s, { kind: 'leaderless' });
 }
 
@@ -76,7 +76,7 @@ export function becomeFollowing(
   leader: { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId | null },
 ): void {
   assert(leader.id !== s.self.id, 'nobody follows itself');
-  noteLostLead(s);
+  trackLostLead(s);
   endAttempt(s);
   resetElectionBackoff(s);
   clearElectionDelay(s);
@@ -98,7 +98,7 @@ export function becomeFollowing(
 /** Follows a leader without a quorum, whose order is not final. */
 export function becomeFollowingProvisionally(s: ReplicaState, run: ProvisionalRun): void {
   const { role } = s;
-  noteLostLead(s);
+  trackLostLead(s);
   if (role.kind !== 'following-provisionally' || !sameRun(role.run, run))
     clearProvisionalPositions(s);
   changeRole(s, { kind: 'following-provisionally', leader: run.leader, run });
@@ -188,7 +188,7 @@ export function resumeLeading(s: ReplicaState, role: Leading): void {
  * Another peer leads a higher epoch, so this provisional leader cannot resume its own and has lost leadership (E11).
  */
 export function giveUpEpoch(s: ReplicaState, role: LeadingProvisionally): void {
-  noteLostLead(s);
+  trackLostLead(s);
   (s as Leadership).role = { ...role, resumable: null };
 }
 

@@ -48,7 +48,7 @@ function group({ choices = {}, ...given } = {}) {
       isValid: () => true,
       ...part,
     };
-    for (const peer of peers) peer.hear([alert], now);
+    for (const peer of peers) peer.addTexts([alert], now);
     return alert;
   };
   const post = (poster, ids, scope) => {
@@ -100,7 +100,7 @@ test('texts that no letter has claimed ring once, and never by a repost or after
   pass(60);
   expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], rung: [] });
   const restarted = new Ringer(states[0], () => [mia]);
-  restarted.hear(texts, now);
+  restarted.addTexts(texts, now);
   expect([restarted.dutyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
 });
 

@@ -159,7 +159,7 @@ export class Ringer {
   }
 
   /** Registers the texts of a letter that was read or is about to be posted. Pass each text only once, and before that letter's claim. */
-  hear(texts: readonly TextAlert[], now: Now): void {
+  addTexts(texts: readonly TextAlert[], now: Now): void {
     this.#ledger.add(texts, now.wall);
   }
 

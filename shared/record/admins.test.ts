@@ -11,8 +11,8 @@ function goneOnTwice(): { admins: Admins; branches: ForkHistory } {
     { from: 10, by: ben },
     { from: 20, by: cleo },
   ]);
-  branches.noteVoters(10, [ben]);
-  branches.noteVoters(20, [cleo]);
+  branches.trackVoters(10, [ben]);
+  branches.trackVoters(20, [cleo]);
   return { admins: Admins.of(founder, branches), branches };
 }
 
@@ -20,11 +20,11 @@ test('the member who forks a group is its interim admin until an admin joins the
   const { admins, branches } = goneOnTwice();
   expect([9, 10, 19].map((seq) => admins.isAdmin(ben, seq))).toEqual([false, true, true]);
   expect([19, 20].map((seq) => admins.isAdmin(cleo, seq))).toEqual([false, true]);
-  branches.noteVoters(25, [cleo, ben]);
+  branches.trackVoters(25, [cleo, ben]);
   expect([...admins.all(24)].toSorted()).toEqual([founder, ben, cleo].toSorted());
   // Ben has been an interim admin since the first fork.
   expect([...admins.all(25)].toSorted()).toEqual([founder, ben].toSorted());
-  branches.noteVoters(30, [founder, ben, cleo]);
+  branches.trackVoters(30, [founder, ben, cleo]);
   expect([...admins.all(30)]).toEqual([founder]);
   // Their earlier decisions stay valid, whenever they are read.
   expect([admins.isAdmin(cleo, 24), admins.isAdmin(ben, 29)]).toEqual([true, true]);
@@ -38,7 +38,7 @@ test('an interim admin appoints only interim admins, and cannot act against an a
     false,
     true,
   ]);
-  branches.noteVoters(15, [ben, dan, founder]);
+  branches.trackVoters(15, [ben, dan, founder]);
   expect([...admins.all(15)]).toEqual([founder]);
   expect(admins.mayRemoveOrDemote(founder, ben, 16)).toBe(true);
 });
@@ -47,8 +47,8 @@ test('an admin who forks the group stays an admin, regardless of who joins the f
   const branches = new ForkHistory([{ from: 10, by: ben }]);
   const admins = Admins.of(founder, branches);
   admins.appoint(founder, ben, 5);
-  branches.noteVoters(10, [ben]);
-  branches.noteVoters(12, [ben, founder]);
+  branches.trackVoters(10, [ben]);
+  branches.trackVoters(12, [ben, founder]);
   expect([...admins.all(12)].toSorted()).toEqual([founder, ben].toSorted());
   expect(admins.mayRemoveOrDemote(ben, founder, 12)).toBe(true);
   // A member who was dismissed before forking the group is only an interim admin.

@@ -33,7 +33,7 @@ export class ForkHistory {
   }
 
   /** Applies a final voter set. Idempotent; returns whether anything changed. */
-  noteVoters(seq: Seq, voters: readonly PeerKey[]): boolean {
+  trackVoters(seq: Seq, voters: readonly PeerKey[]): boolean {
     const joinSeqs = this.#joinSeqs[this.countTo(seq) - 1];
     if (joinSeqs === undefined) return false;
     let hasChanged = false;

@@ -35,9 +35,9 @@ test('the newest name applies, even while it is pending', () => {
 
 test('a name dates from the voter set or rename that introduced it; a member from the first of these', () => {
   const state = new GroupProfile(() => true);
-  state.noteVoters(1, [{ key: ada }]);
-  expect(state.noteVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
-  expect(state.noteVoters(5, [{ key: ben }])).toBe(false);
+  state.trackVoters(1, [{ key: ada }]);
+  expect(state.trackVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
+  expect(state.trackVoters(5, [{ key: ben }])).toBe(false);
   state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ben'));
   state.applyCommitted(saying(8, 1, MEMBER_NAME, 'Ben'));
   expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);
@@ -47,8 +47,8 @@ test('a name dates from the voter set or rename that introduced it; a member fro
 test('a member has the same join seq whether names or voter sets are read first', () => {
   const state = new GroupProfile(() => true);
   state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ada'));
-  state.noteVoters(1, [{ key: ada }]);
-  state.noteVoters(4, [{ key: ada }, { key: ben }]);
+  state.trackVoters(1, [{ key: ada }]);
+  state.trackVoters(4, [{ key: ada }, { key: ben }]);
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
   expect(state.sinceOf(ada)).toBe(7);
 });

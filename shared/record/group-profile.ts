@@ -46,36 +46,36 @@ export class GroupProfile {
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyCommitted(message: Message & { readonly seq: Seq }): boolean {
-    if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
+    if (this.#trackDeparture(message) || this.#trackFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
-    this.#noteReturn(naming);
+    this.#trackReturn(naming);
     const { name, whom } = naming;
     if (this.#pending.get(whom)?.by === naming.by) this.#pending.delete(whom);
     if (whom === null) this.#final.set(null, naming);
     if (whom === null || this.#persons()?.isFinallyRetired(whom) === true) return true;
     const person = this.#persons()?.finalPersonOf(whom) ?? whom;
     if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
-    this.#noteJoined(whom, message.seq);
+    this.#trackJoined(whom, message.seq);
     this.#announced.set(whom, name);
     this.#final.set(person, naming);
     return true;
   }
 
   /** Applies a final voter set. Returns true if it includes a first-time voter. */
-  noteVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): boolean {
+  trackVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): boolean {
     const newcomers = voters.filter(({ key }) => !this.#since.has(key));
     for (const { key } of newcomers) this.#since.set(key, seq);
-    for (const { key } of voters) this.#noteJoined(key, seq);
+    for (const { key } of voters) this.#trackJoined(key, seq);
     return newcomers.length > 0;
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */
   applyPending(message: Message): boolean {
-    if (this.#noteDeparture(message) || this.#noteFeatures(message)) return true;
+    if (this.#trackDeparture(message) || this.#trackFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
-    this.#noteReturn(naming);
+    this.#trackReturn(naming);
     this.#pending.delete(naming.whom);
     this.#pending.set(naming.whom, naming);
     return true;
@@ -125,7 +125,7 @@ export class GroupProfile {
     return this.#joined.get(key) ?? null;
   }
 
-  #noteJoined(key: PeerKey, seq: Seq): void {
+  #trackJoined(key: PeerKey, seq: Seq): void {
     // At startup, names are replayed before voter sets, even those that come later in the log.
     this.#joined.set(key, Math.min(seq, this.joinedOf(key) ?? seq));
   }
@@ -135,14 +135,14 @@ export class GroupProfile {
     return this.#features.get(key) ?? 0;
   }
 
-  #noteFeatures(message: Message): boolean {
+  #trackFeatures(message: Message): boolean {
     const payload = message.body[0] === FEATURES ? payloadOf(message.body) : null;
     if (payload?.kind !== 'features' || !this.#isSigned(message)) return false;
     this.#features.set(message.author, payload.features);
     return true;
   }
 
-  #noteDeparture(message: Message): boolean {
+  #trackDeparture(message: Message): boolean {
     if (message.body[0] !== DEPARTURE || payloadOf(message.body).kind !== 'departure') return false;
     if (this.#departed.has(message.author) || !this.#isSigned(message)) return false;
     this.#departed.add(message.author);
@@ -150,7 +150,7 @@ export class GroupProfile {
   }
 
   /** Announcing a name cancels a member's departure. */
-  #noteReturn({ whom }: Naming): void {
+  #trackReturn({ whom }: Naming): void {
     if (whom !== null) this.#departed.delete(whom);
   }
 

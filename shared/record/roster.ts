@@ -178,7 +178,7 @@ export class Roster {
    * log. Idempotent.
    */
   applyVoters(seq: Seq, voters: readonly PeerKey[]): void {
-    if (!this.#forks.noteVoters(seq, voters)) return;
+    if (!this.#forks.trackVoters(seq, voters)) return;
     this.#final.invalidateAdmins();
     this.#withPending = null;
   }

@@ -81,13 +81,13 @@ export class ByzantinePeer {
 
   /** Records a received frame. */
   hear(question: ReceivedFrame): void {
-    this.note(question.message);
+    this.track(question.message);
     if (question.message.kind in ANSWERS) this.#question = question;
     if (question.message.kind === 'fetch') this.#fetch = question;
   }
 
   /** Remembers a frame that was received, or honestly sent, for later mutation or replay. */
-  note(message: ProtocolMessage): void {
+  track(message: ProtocolMessage): void {
     const seen = this.#seen.get(message.kind) ?? [];
     this.#seen.set(message.kind, seen);
     seen.push(message);

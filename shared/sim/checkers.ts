@@ -88,7 +88,7 @@ export class Checkers {
   /** Starts the history with the group's first voter set, which needs no votes. */
   begin(entry: Entry): void {
     this.canonical.push(entry);
-    this.#noteList(entry);
+    this.#trackList(entry);
   }
 
   /** Forks the history at this entry. Messages that were final beyond it become pending again. */
@@ -106,8 +106,8 @@ export class Checkers {
     for (const kept of this.canonical) {
       const submission = this.submissions.get(kept.id);
       if (submission !== undefined) this.#lastFinal.set(kept.author, submission.index);
-      this.#noteRemoval(kept.id);
-      if (kept.kind === 'voters') this.#noteList(kept);
+      this.#trackRemoval(kept.id);
+      if (kept.kind === 'voters') this.#trackList(kept);
     }
     this.begin(entry);
   }
@@ -201,13 +201,13 @@ export class Checkers {
       violated('same-history', `the hash of ${entry.seq} does not follow from the one before`);
     }
     if (entry.kind === 'message') this.#checkMessage(entry);
-    this.#noteRemoval(entry.id);
+    this.#trackRemoval(entry.id);
     this.#checkStored(host, entry);
     this.canonical.push(entry);
-    if (entry.kind === 'voters') this.#noteList(entry);
+    if (entry.kind === 'voters') this.#trackList(entry);
   }
 
-  #noteRemoval(id: MessageId): void {
+  #trackRemoval(id: MessageId): void {
     const removed = this.#partings.removedBy(id);
     if (removed !== null) this.#removed.add(removed);
   }
@@ -276,7 +276,7 @@ export class Checkers {
   }
 
   /** An id stays bound to its key, unless that peer has rejoined under another id. */
-  #noteList(entry: Entry): void {
+  #trackList(entry: Entry): void {
     const members = membersOf(entry);
     const stranger = this.#hosts.find(
       ({ liar, self }) =>

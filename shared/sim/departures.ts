@@ -17,7 +17,7 @@ export class SimDepartures {
   readonly #said = new Map<MessageId, SimDeparture>();
 
   /** Registers the meaning of a message. */
-  note(id: MessageId, parting: SimDeparture): void {
+  track(id: MessageId, parting: SimDeparture): void {
     this.#said.set(id, parting);
   }
 

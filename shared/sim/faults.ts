@@ -376,7 +376,7 @@ export class FaultInjector {
 
   /** Triggers a trap that matches this frame; false if the sender crashes before sending it. */
   onSend(from: Host, to: PeerId, message: ProtocolMessage): boolean {
-    from.liar?.note(message);
+    from.liar?.track(message);
     // A requester accepts the first reply, so the honest one must sometimes be suppressed.
     if (from.liar !== null && message.kind === 'entries' && from.random.chance(0.5)) return false;
     if (this.#traps.length === 0) return true;

@@ -25,7 +25,7 @@ export class ForkDetector {
     this.#since = now;
   }
 
-  noteQuorum(now: number, isThere: boolean): void {
+  trackQuorum(now: number, isThere: boolean): void {
     if (isThere !== this.#hasQuorum) this.#since = now;
     this.#hasQuorum = isThere;
   }

@@ -376,7 +376,7 @@ export abstract class SimCluster {
     this.checkers.onSubmit(host, message);
     this.coverage.submitted++;
     if (parting !== null) {
-      this.partings.note(message.id, parting);
+      this.partings.track(message.id, parting);
       this.hear(host, [message]);
     }
     this.give(host, { kind: 'submit', sentAt: this.wall(host), ...message });
@@ -599,7 +599,7 @@ export abstract class SimCluster {
   #linkDown(direction: NetworkDirection, reason: RefusalReason | null): void {
     const { from, to, pair } = direction;
     to.outlook.onDisconnected(this.now, from.self.key);
-    if (reason === 'GONE_ON') this.hearOffer(to, from);
+    if (reason === 'GONE_ON') this.handleOffer(to, from);
     if (reason !== null && ENDS.has(reason) && this.isBelieved(to, from, reason)) {
       this.refuse(to, reason);
       if (to.replica === null) return;
@@ -624,7 +624,7 @@ export abstract class SimCluster {
   }
 
   /** Called when `by` announces a fork that excludes this process. */
-  protected hearOffer(_host: Host, _by: Host): void {}
+  protected handleOffer(_host: Host, _by: Host): void {}
 
   /** Reports that a peer closed the connection because the histories diverged. */
   protected tellDiverged(host: Host, by: PeerId): void {

@@ -324,7 +324,7 @@ export class SimNetwork {
   }
 
   #clear(direction: NetworkDirection): void {
-    this.#noteLost(direction, 0);
+    this.#trackLost(direction, 0);
     direction.items = [];
     direction.times = [];
     direction.orders = [];
@@ -334,7 +334,7 @@ export class SimNetwork {
   }
 
   /** Reports the items from index `from` on as lost. */
-  #noteLost({ items, orders }: NetworkDirection, from: number): void {
+  #trackLost({ items, orders }: NetworkDirection, from: number): void {
     const { watch } = this.#hooks;
     if (!watch) return;
     for (let i = from; i < items.length; i++) {
@@ -349,7 +349,7 @@ export class SimNetwork {
     const some = lossy ? 0 : direction.from.random.below(items.length + 1);
     // A peer that receives a refusal reason has received everything before it.
     const keep = ending.reason === null ? some : items.length;
-    this.#noteLost(direction, keep);
+    this.#trackLost(direction, keep);
     items.length = keep;
     times.length = keep;
     orders.length = keep;
@@ -386,7 +386,7 @@ export class SimNetwork {
     this.#schedule(direction);
     if (!direction.pair.up && this.#isOver(direction)) this.#dialSoon(direction.pair);
     for (const [i, item] of burst.entries()) {
-      this.#note(direction, item);
+      this.#track(direction, item);
       if (isFrame(item)) this.#hooks.watch?.arrived(frames[i] as number);
     }
     this.#hooks.receive(direction, burst);
@@ -398,7 +398,7 @@ export class SimNetwork {
     return this.#options.verdictMs > 0 && isHeldBack(direction);
   }
 
-  #note(direction: NetworkDirection, item: NetworkItem): void {
+  #track(direction: NetworkDirection, item: NetworkItem): void {
     const { pair, from, to } = direction;
     if (item.kind === 'link-up') {
       direction.told = true;

@@ -107,7 +107,7 @@ export class Simulation extends SimCluster {
     super.start(host, seeds);
     if (!host.isLearner || host.state !== 'up' || host.folder !== 'own') return;
     if (this.learners.isRecorded(host)) return;
-    this.learners.note(messageId(this.#messages + 1), host.self);
+    this.learners.track(messageId(this.#messages + 1), host.self);
     this.write(host, `learner ${host.id}`);
     this.drain(host);
   }
@@ -169,7 +169,7 @@ export class Simulation extends SimCluster {
     const { liar } = this.options;
     if (liar === null || host.liar !== null) return;
     const { outlook, replica } = host;
-    if (status !== null) outlook.noteQuorum(this.now, status.established);
+    if (status !== null) outlook.trackQuorum(this.now, status.established);
     const offer = replica && outlook.forkToFollow(this.now, () => replica.status());
     if (offer !== null) {
       this.checkers.onFollowFork(host, offer.from);
@@ -187,7 +187,7 @@ export class Simulation extends SimCluster {
     }
   }
 
-  protected override hearOffer(host: Host, by: Host): void {
+  protected override handleOffer(host: Host, by: Host): void {
     if (by.liar !== null) host.outlook.onForkOffer(this.now, by.self.key, by.liar.goneOnFrom);
   }
 

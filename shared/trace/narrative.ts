@@ -186,10 +186,10 @@ export class Narrator {
         this.#add({ ...fact, kind: 'treated' });
         break;
       case 'sent':
-        this.#tellSent(fact);
+        this.#narrateSent(fact);
         break;
       case 'arrived':
-        this.#tellArrived(fact.frame, at);
+        this.#narrateArrived(fact.frame, at);
         break;
       case 'lost': {
         const frame = this.#picture.frame(fact.frame);
@@ -199,11 +199,11 @@ export class Narrator {
         break;
       }
       default:
-        this.#tellOfPeer(fact, before);
+        this.#narrateOfPeer(fact, before);
     }
   }
 
-  #tellOfPeer(fact: OfPeer, before: PeerSnapshot | undefined): void {
+  #narrateOfPeer(fact: OfPeer, before: PeerSnapshot | undefined): void {
     const { at, peer } = fact;
     switch (fact.kind) {
       case 'begins':
@@ -231,10 +231,10 @@ export class Narrator {
         if (fact.refused) this.#ended.add(`${peer} ${fact.with}`);
         break;
       case 'logs':
-        this.#tellLog(fact, before);
+        this.#narrateLog(fact, before);
         break;
       case 'finds-final':
-        this.#tellFinal(peer, fact.seq, at, before);
+        this.#narrateFinal(peer, fact.seq, at, before);
         break;
       case 'places': {
         if (before?.doing !== 'leads-for-now') break;
@@ -243,7 +243,7 @@ export class Narrator {
         break;
       }
       case 'stands':
-        this.#tellStatus(fact, before);
+        this.#narrateStatus(fact, before);
         break;
       default:
         break;
@@ -276,7 +276,7 @@ export class Narrator {
     this.changes += 1;
   }
 
-  #tellLog(fact: Extract<TraceEvent, { kind: 'logs' }>, before: PeerSnapshot | undefined): void {
+  #narrateLog(fact: Extract<TraceEvent, { kind: 'logs' }>, before: PeerSnapshot | undefined): void {
     const { at, peer, after, cells } = fact;
     if (after !== null && before !== undefined) {
       const gone = messagesIn(snapshotEntriesBetween(before.log, after, Infinity));
@@ -287,7 +287,7 @@ export class Narrator {
     this.#add({ at, kind: 'numbered', peer, messages });
   }
 
-  #tellFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
+  #narrateFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
     if (before === undefined || (before.doing !== 'leads' && !this.#followsStranger(before)))
       return;
     const { log, status } = before;
@@ -320,14 +320,14 @@ export class Narrator {
     return status !== null && status.leader !== null && !this.#isWatched(status.leader);
   }
 
-  #tellStatus(
+  #narrateStatus(
     { at, peer, standing: status }: Extract<TraceEvent, { kind: 'stands' }>,
     before: PeerSnapshot | undefined,
   ): void {
     const was = before?.status ?? null;
     const known = was?.suspects ?? [];
     for (const about of status.suspects) {
-      if (!known.includes(about)) this.#tellSilence(at, peer, about);
+      if (!known.includes(about)) this.#narrateSilence(at, peer, about);
     }
     const { leader, established } = status;
     const isNews = leader !== was?.leader || established !== was.established;
@@ -346,11 +346,11 @@ export class Narrator {
       this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
       this.#campaigns.delete(peer);
     } else if (!status.established && (wasLeader || was.role !== 'leader')) {
-      this.#tellAlone(at, peer, status, wasLeader);
+      this.#narrateAlone(at, peer, status, wasLeader);
     }
   }
 
-  #tellAlone(at: number, peer: PeerId, status: TracedStatus, wasLeader: boolean): void {
+  #narrateAlone(at: number, peer: PeerId, status: TracedStatus, wasLeader: boolean): void {
     const { voters, connected } = status;
     const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
     this.#add({
@@ -364,7 +364,7 @@ export class Narrator {
   }
 
   /** Merges losses of contact with one cause into one item. */
-  #tellSilence(at: number, peer: PeerId, about: PeerId): void {
+  #narrateSilence(at: number, peer: PeerId, about: PeerId): void {
     const silence = { at, peer, about, isEnded: this.#ended.has(`${peer} ${about}`) };
     const index = this.narrative.findLastIndex(({ kind }) => kind === 'silence');
     const last = this.narrative[index];
@@ -374,9 +374,9 @@ export class Narrator {
     } else this.#add({ at, kind: 'silence', silences: [silence] });
   }
 
-  #tellSent({ at, from, to, content }: Extract<TraceEvent, { kind: 'sent' }>): void {
+  #narrateSent({ at, from, to, content }: Extract<TraceEvent, { kind: 'sent' }>): void {
     if (content.kind === 'election') {
-      this.#tellBid(at, from, to);
+      this.#narrateBid(at, from, to);
     } else if (content.kind === 'prepare') {
       const last = this.narrative.at(-1);
       if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
@@ -385,7 +385,7 @@ export class Narrator {
     }
   }
 
-  #tellBid(at: number, peer: PeerId, to: PeerId): void {
+  #narrateBid(at: number, peer: PeerId, to: PeerId): void {
     const last = this.narrative.at(-1);
     const bids = last?.kind === 'stood' ? last.bids : [];
     const bid = bids.at(-1);
@@ -401,7 +401,7 @@ export class Narrator {
     } else this.#add({ at, kind: 'stood', bids: [next] });
   }
 
-  #tellOutranked(at: number, peer: PeerId, by: PeerId): void {
+  #narrateOutranked(at: number, peer: PeerId, by: PeerId): void {
     const last = this.narrative.at(-1);
     if (last?.kind === 'outranked' && last.by === by) {
       this.#change(this.narrative.length - 1, { ...last, others: [...last.others, { at, peer }] });
@@ -414,7 +414,7 @@ export class Narrator {
   }
 
   /** Merges consecutive refusals with the same reason. */
-  #tellRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
+  #narrateRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
     const index = this.narrative.findLastIndex(
       ({ kind }) => kind === 'refused' || kind === 'stood',
     );
@@ -424,7 +424,7 @@ export class Narrator {
     } else this.#add({ at, kind: 'refused', peer, by: [by], leader });
   }
 
-  #tellArrived(number: number, at: number): void {
+  #narrateArrived(number: number, at: number): void {
     const frame = this.#picture.frame(number);
     if (frame === undefined) return;
     const { from, to, content, isQuiet } = frame;
@@ -445,10 +445,10 @@ export class Narrator {
         this.#campaigns.get(to)?.promises.add(from);
         break;
       case 'answer':
-        this.#tellOutranked(at, to, from);
+        this.#narrateOutranked(at, to, from);
         break;
       case 'refuse':
-        this.#tellRefusal(at, to, from, content.leader);
+        this.#narrateRefusal(at, to, from, content.leader);
         break;
       case 'ack':
         this.#stored.set(`${from} ${to}`, content.seq);

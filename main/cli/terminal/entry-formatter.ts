@@ -48,7 +48,7 @@ export class EntryFormatter {
     const { epoch, id, seq } = entry;
     switch (entry.kind) {
       case 'message':
-        this.#noteNumber(id, seq);
+        this.#trackNumber(id, seq);
         return this.#lineOfFinal(entry, peer);
       case 'leader':
         return `-- ${this.#names.ofId(epoch.leader)} leads, epoch ${epoch.number}`;
@@ -72,7 +72,7 @@ export class EntryFormatter {
     return this.messageLine({ author, payload: isVoid ? { kind: 'void' } : payload });
   }
 
-  #noteNumber(message: MessageId, seq: Seq): void {
+  #trackNumber(message: MessageId, seq: Seq): void {
     this.#numbers.set(message, seq);
     const [oldest] = this.#numbers.size > NUMBERS_KEPT ? this.#numbers.keys() : [];
     if (oldest !== undefined) this.#numbers.delete(oldest);

@@ -39,7 +39,7 @@ import { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
 import { RecentSource } from '../replica-host/recent/recent-source.ts';
 import { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
-import { CommitDispatcher } from './commit-dispatcher.ts';
+import { ReadyDispatcher } from './ready-dispatcher.ts';
 import { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
 import { routeIncoming } from './incoming.ts';
@@ -48,7 +48,7 @@ import { PeerNetwork } from '../replica-host/runtime/network.ts';
 import { Refusals } from '../replica-host/runtime/refusals.ts';
 import { Shutdown } from './shutdown.ts';
 import { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
-import { Startup } from './start.ts';
+import { Startup } from './startup.ts';
 
 export interface PeerInputs {
   readonly options: PeerOptions;
@@ -324,7 +324,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     status,
     store,
   });
-  const dispatcher: CommitDispatcher = new CommitDispatcher({
+  const dispatcher: ReadyDispatcher = new ReadyDispatcher({
     directory,
     access,
     additions,

@@ -15,7 +15,7 @@ import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Members } from '../replica-host/membership/members.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';
 import type { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
-import type { Startup } from './start.ts';
+import type { Startup } from './startup.ts';
 import type { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
@@ -103,9 +103,9 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     return;
   }
   access.applyRemovals(messagesIn(verified));
-  if (verified.kind === 'heartbeat' && !wasNeverVoter) members.noteReachable(from, verified.hears);
+  if (verified.kind === 'heartbeat' && !wasNeverVoter) members.trackReachable(from, verified.hears);
   if ('commitIndex' in verified && !wasNeverVoter)
-    deps.recent.noteCommit(from, verified.commitIndex);
+    deps.recent.trackCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });
 }
 

@@ -127,7 +127,7 @@ export class Peer {
   /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
   sendPresence(presence: Presence, to?: PeerId): void {
     this.#components.network.sendPresence(presence, to);
-    if (presence.kind === 'has-read') this.#components.mailbox.noteReadMark();
+    if (presence.kind === 'has-read') this.#components.mailbox.trackReadMark();
   }
 
   /** Tests connectivity to and from the other members. It takes a few seconds. */
@@ -143,8 +143,8 @@ export class Peer {
   }
 
   /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
-  get unaccepted(): number {
-    return this.#components.outbox.unaccepted;
+  get unacceptedCount(): number {
+    return this.#components.outbox.unacceptedCount;
   }
 
   /** The roster's verdicts on the committed records from `seq` on. */

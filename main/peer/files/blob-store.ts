@@ -184,7 +184,7 @@ export class BlobStore {
         held.list = (await this.#readManifest(digest, [held.size], WHOLE))?.list ?? null;
         if (held.list === null) this.#lose(digest);
       } catch (error) {
-        this.#noteFailure(digest, error);
+        this.#trackFailure(digest, error);
       }
       return held.list;
     });
@@ -248,13 +248,13 @@ export class BlobStore {
       await store();
       return 'stored';
     } catch (error) {
-      this.#noteFailure(digest, error);
+      this.#trackFailure(digest, error);
       return 'refused';
     }
   }
 
   /** A blob that has vanished, perhaps into a virus scanner's quarantine, must be downloaded again. */
-  #noteFailure(digest: string, error: unknown): void {
+  #trackFailure(digest: string, error: unknown): void {
     if (fileErrorCode(error) === 'ENOENT') this.#lose(digest);
   }
 
@@ -284,15 +284,15 @@ export class BlobStore {
     try {
       const bytes = await readChunkAt(this.#pathOf(digest), held.size, piece, memory);
       if (await isValidChunk(manifest, piece, bytes)) return bytes;
-      if (!held.missing.has(piece)) this.#noteDamage(digest, held, manifest, piece);
+      if (!held.missing.has(piece)) this.#trackDamage(digest, held, manifest, piece);
     } catch (error) {
-      if (this.#held.get(digest) === held) this.#noteFailure(digest, error);
+      if (this.#held.get(digest) === held) this.#trackFailure(digest, error);
     }
     return null;
   }
 
   /** Damage may span several chunks, so the whole blob is verified before any chunk is stored again. */
-  #noteDamage(digest: string, held: StoredBlob, manifest: Manifest, piece: number): void {
+  #trackDamage(digest: string, held: StoredBlob, manifest: Manifest, piece: number): void {
     if (this.#held.get(digest) !== held) return;
     held.missing.add(piece);
     const path = this.#pathOf(digest);

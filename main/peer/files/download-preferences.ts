@@ -20,7 +20,7 @@ export class DownloadPreferences {
   }
 
   /** Null clears the preference. */
-  note(digest: string, preference: Mark | null): void {
+  set(digest: string, preference: Mark | null): void {
     if (this.of(digest) === (preference ?? undefined)) return;
     const others = MARKS.filter((mark) => mark !== preference).map((mark) => `${digest}.${mark}`);
     this.#files.change(others, preference === null ? null : `${digest}.${preference}`);

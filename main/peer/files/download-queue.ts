@@ -132,7 +132,7 @@ export class DownloadQueue {
     if (sizes.includes(0))
       void this.begin(digest, 0, new Uint8Array(0)).then(() => changed(digest));
     if (largest(sizes) === 0) return;
-    preferences.note(digest, file.isAskedFor ? 'asked' : 'wanted');
+    preferences.set(digest, file.isAskedFor ? 'asked' : 'wanted');
     if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
     changed(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
@@ -155,7 +155,7 @@ export class DownloadQueue {
     if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
     else await quota.admit({ size: diskUsageOf(size), usedAt: file.usedAt }, reserve);
     if (!this.#admitted.has(digest) && blobs.holding(digest) === null) {
-      if (preferences.of(digest) === 'wanted') preferences.note(digest, null);
+      if (preferences.of(digest) === 'wanted') preferences.set(digest, null);
       this.stop(digest);
       return 'refused';
     }
@@ -184,7 +184,7 @@ export class DownloadQueue {
       if (file.isDamaged) file.repairs += 1;
       file.isDamaged = false;
       file.isAskedFor = false;
-      preferences.note(digest, null);
+      preferences.set(digest, null);
       void blobs.touch(digest, file.usedAt);
       exchange.announce(digest);
     }

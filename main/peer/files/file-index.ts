@@ -86,7 +86,7 @@ export class FileIndex {
     this.#digests.set(id, digest);
     const known = this.#files.get(digest) ?? new KnownFile();
     this.#files.set(digest, known);
-    known.note(message.id, { author: message.author, size, isAutoDownload: false });
+    known.track(message.id, { author: message.author, size, isAutoDownload: false });
     // The author's clock may be ahead.
     known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
     known.usedAt = Math.max(known.usedAt, known.sentAt);
@@ -102,7 +102,7 @@ export class FileIndex {
     const replaced = [...this.#pictures].filter(([id]) => !kept.has(id));
     for (const { device, digest, message, size } of pictures) {
       const known = this.#files.get(digest) ?? new KnownFile();
-      known.note(message, { author: device, size, isAutoDownload: true });
+      known.track(message, { author: device, size, isAutoDownload: true });
       known.usedAt = wallNow();
       this.#files.set(digest, known);
       this.#digests.set(message, digest);
@@ -135,6 +135,6 @@ export class FileIndex {
   /** Has no effect if the record was deleted meanwhile, or its signature is invalid. */
   enableAutoDownload({ known, message, size }: IndexedRecord): void {
     if (!this.#digests.has(message.id) || !this.#isSigned(message)) return;
-    known.note(message.id, { author: message.author, size, isAutoDownload: true });
+    known.track(message.id, { author: message.author, size, isAutoDownload: true });
   }
 }

@@ -172,7 +172,7 @@ export class FileSharing implements QuotaTenant {
       this.#components && {
         ...this.#components,
         index: this.#index,
-        stored: (digest) => void this.#noteStored(digest, null),
+        stored: (digest) => void this.#trackStored(digest, null),
         mailChanged: (digest) => this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
       }
     );
@@ -206,13 +206,13 @@ export class FileSharing implements QuotaTenant {
       heard: (digest, key, hasAll) => {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
-        const isNews = holders.note(digest, key, hasAll, this.#isOwn(digest));
+        const isNews = holders.track(digest, key, hasAll, this.#isOwn(digest));
         const isOther = this.#deps.isOwnDevice?.(key) !== true;
         const isFirst = hasAll && isOther && holders.markDelivered(digest);
         if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
       served: (digest) => receipts.expect(digest),
-      stored: (digest, failure) => void this.#noteStored(digest, failure),
+      stored: (digest, failure) => void this.#trackStored(digest, failure),
     });
     const [known, quota] = [this.#index.files, this.#quota];
     const downloads: DownloadQueue = new DownloadQueue({
@@ -293,7 +293,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /** Handles an authorised deletion of a message by one of these devices. */
-  noteDeleted(message: MessageId, authors: readonly PeerKey[]): void {
+  trackDeleted(message: MessageId, authors: readonly PeerKey[]): void {
     this.#afterLoad(() => authors.forEach((author) => this.#applyDeletion(message, author)));
   }
 
@@ -334,7 +334,7 @@ export class FileSharing implements QuotaTenant {
     const wasHere = this.#isDownloaded(digest);
     if (known !== undefined) known.isAskedFor = false;
     downloads.stop(digest);
-    preferences.note(digest, null);
+    preferences.set(digest, null);
     await blobs.remove(digest);
     if (wasHere && known !== undefined) exchange.announce(digest);
     this.#changed(digest);
@@ -390,7 +390,7 @@ export class FileSharing implements QuotaTenant {
     if (!evenLast && (await this.#components?.exchange.hasReplicas(others, 1, digest)) !== true)
       return false;
     await this.drop(digest);
-    this.#components?.preferences.note(digest, 'refused');
+    this.#components?.preferences.set(digest, 'refused');
     return true;
   }
 
@@ -476,7 +476,7 @@ export class FileSharing implements QuotaTenant {
       this.#fetchAsked(digest);
       void this.#quota.evictToLimit();
     } else if (!this.#isDownloaded(digest)) {
-      this.#components?.preferences.note(digest, 'refused');
+      this.#components?.preferences.set(digest, 'refused');
       this.#components?.downloads.stop(digest);
     }
   }
@@ -576,7 +576,7 @@ export class FileSharing implements QuotaTenant {
     });
   };
 
-  async #noteStored(digest: string, failure: string | null): Promise<void> {
+  async #trackStored(digest: string, failure: string | null): Promise<void> {
     if (this.#components === null) return;
     const { downloads, blobs } = this.#components;
     if (failure !== null) {

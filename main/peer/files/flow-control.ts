@@ -67,7 +67,7 @@ export class DownloadFlowControl {
     while (flow.open > 0 && this.#flows.get(from) === flow) {
       const ms = await this.#options.ping(from);
       if (ms === null) break;
-      flow.window.note(ms);
+      flow.window.addSample(ms);
       this.#options.ask();
       await new Promise<void>((resolve) => void setTimeout(resolve, PING_MS));
     }

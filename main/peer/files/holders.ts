@@ -52,7 +52,7 @@ export class HolderRegistry {
   /**
    * Records whether a member has a complete copy. `isOwn`: this user sent the file. Returns whether anything changed.
    */
-  note(digest: string, key: PeerKey, hasAll: boolean, isOwn: boolean): boolean {
+  track(digest: string, key: PeerKey, hasAll: boolean, isOwn: boolean): boolean {
     const reports = this.#reportsOf(digest);
     const before = reports.get(key);
     reports.set(key, hasAll);

@@ -29,7 +29,7 @@ export class KnownFile {
   /** How often the local copy has been repaired in this run. */
   repairs = 0;
 
-  note(id: MessageId, record: FileRecord): void {
+  track(id: MessageId, record: FileRecord): void {
     this.#records.set(id, record);
   }
 

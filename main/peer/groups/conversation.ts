@@ -197,7 +197,7 @@ export class Conversation {
     this.#ordered = null;
     if (known === undefined) {
       this.#erase([message]);
-      if (message.isRead === true) this.unread.noteSeen(message);
+      if (message.isRead === true) this.unread.trackSeen(message);
       else this.#report(message);
     }
     this.unread.recountSoon();
@@ -220,7 +220,7 @@ export class Conversation {
       ...this.#withCorrectedTime(message),
       ...(topic !== undefined && { topic }),
     };
-    this.unread.noteArrived(corrected);
+    this.unread.trackArrived(corrected);
     return corrected;
   }
 
@@ -333,7 +333,7 @@ export class Conversation {
     const isWithdrawn = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isMention && this.#options.topicReadState().muted.includes(row.topic ?? '');
     if (this.#closing !== null || isWithdrawn || isMuted) return;
-    if (isMention && this.#pending.has(message)) this.unread.noteMention(message);
+    if (isMention && this.#pending.has(message)) this.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = this.#topic !== null && this.#topic.topic !== row.topic;
     this.#options.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
@@ -360,7 +360,7 @@ export class Conversation {
       this.#unprojected.delete(id);
       this.#pending.delete(id);
       this.#ordered = null;
-      this.unread.noteFinalized(id);
+      this.unread.trackFinalized(id);
     }
     // A renderer that switches from a topic back to the all-topics view has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);

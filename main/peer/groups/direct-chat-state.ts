@@ -41,7 +41,7 @@ export class DirectChatState {
     if (isNew) changed();
   }
 
-  notePartnerLeft(): void {
+  trackPartnerLeft(): void {
     const { onPartnerLeft, store } = this.#options;
     store.updateGroupLater(this.#ref, { hasPartnerLeft: true });
     store.flush();

@@ -57,14 +57,14 @@ export class EventTranslator {
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
     const sentElsewhere = this.#group.readMarkSync.lastSentElsewhereIn(entries);
     if (sentElsewhere !== undefined) {
-      this.#group.readState.noteSentElsewhere(sentElsewhere);
+      this.#group.readState.trackSentElsewhere(sentElsewhere);
       this.#group.readMarkSync.onSentElsewhere();
     }
     conversation?.addFinal(entries);
-    this.#noteAuthors(entries);
-    this.#noteLastSeen(entries.filter(({ kind }) => kind === 'message'));
+    this.#trackAuthors(entries);
+    this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
-    if (own !== undefined) this.#noteOrdered({ seq: own.seq });
+    if (own !== undefined) this.#trackOrdered({ seq: own.seq });
   }
 
   onEvent(event: Exclude<ContentEvent, { kind: 'status' }>): void {
@@ -89,11 +89,11 @@ export class EventTranslator {
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
     const { author, id, provisionalSeq } = event.message;
-    if (provisionalSeq !== null) this.#noteAuthors([event.message]);
-    this.#noteLastSeen([event.message]);
+    if (provisionalSeq !== null) this.#trackAuthors([event.message]);
+    this.#trackLastSeen([event.message]);
     const status = this.#group.lastStatus;
     if (provisionalSeq !== null && status !== null && author === selfOf(status))
-      this.#noteOrdered({ ids: [id] });
+      this.#trackOrdered({ ids: [id] });
     const message = this.#group.conversation?.addPending(event.message) ?? null;
     if (this.#group.phase.kind !== 'open' || message === null) return;
     if (this.#group.readMarkSync.isSentElsewhere(message))
@@ -108,30 +108,32 @@ export class EventTranslator {
   }
 
   /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
-  #noteOrdered(held: Parameters<PresenceTracker['noteHeld']>[1]): void {
+  #trackOrdered(held: Parameters<PresenceTracker['trackHeld']>[1]): void {
     // The last reported status may still name the previous leader.
     const status = this.#group.phase.kind === 'open' ? this.#group.peer?.status() : undefined;
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (held.seq !== undefined && !status.established) return;
     const leader = holderOf(status, status.leader);
-    if (leader) this.#group.presences.noteHeld(leader.key, held);
+    if (leader) this.#group.presences.trackHeld(leader.key, held);
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
-  #noteAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
+  #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
     const authors = new Set(messages.map(({ author, device }) => device ?? author));
     const status = this.#group.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
-    this.#group.presences.noteAlive(others.map(({ key }) => key).filter((key) => authors.has(key)));
+    this.#group.presences.trackAlive(
+      others.map(({ key }) => key).filter((key) => authors.has(key)),
+    );
   }
 
   /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
-  #noteLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+  #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#group.lastStatus?.key)
-        this.#group.presences.noteActive(device, sentAt - this.#group.clockOffsetOf(device));
+        this.#group.presences.trackActive(device, sentAt - this.#group.clockOffsetOf(device));
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {

@@ -14,7 +14,7 @@ import type {
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupHandlers, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import {
   isLive,
   type PeerKey,
@@ -303,7 +303,7 @@ export class GroupSession implements GroupHandlers {
     this.#options.changed();
   }
 
-  #noteTurnedAway({ turnedAway = [] }: PeerStatus): void {
+  #trackTurnedAway({ turnedAway = [] }: PeerStatus): void {
     const stored = this.#stored()?.turnedAway ?? [];
     const all = withTurnedAway(stored, turnedAway);
     if (all !== stored) this.#storeTurnedAway(all);
@@ -383,7 +383,7 @@ export class GroupSession implements GroupHandlers {
         else this.presences.receive(who, frame);
       },
       mailed: (who: PeerKey, at: number, hasReadMark: boolean) =>
-        this.presences.noteLetter(who, at - this.clockOffsetOf(who), hasReadMark),
+        this.presences.trackLetter(who, at - this.clockOffsetOf(who), hasReadMark),
     };
     const listener: GroupOpenerListener = {
       onStarted: (peer) => this.traceSharing.attach(peer),
@@ -421,7 +421,7 @@ export class GroupSession implements GroupHandlers {
         changed();
       },
       onRefused: refused,
-      onLeaving: (peer) => this.presences.noteLeaving(peer.status().peers),
+      onLeaving: (peer) => this.presences.trackLeaving(peer.status().peers),
     };
     const earlyFor = (invite: string): EarlyStore | undefined => {
       const to = inviteGroupId(invite);
@@ -438,7 +438,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   #onStatus(reported: PeerStatus): void {
-    this.#noteTurnedAway(reported);
+    this.#trackTurnedAway(reported);
     const status = this.directChat.withKnownDeparture(reported);
     const { changed, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;

@@ -74,7 +74,7 @@ test('the last-seen state of offline members is persisted', () => {
   presences.receive('ben', { kind: 'has-read', seq: 6 });
   presences.updateOnline([ben]);
   vi.advanceTimersByTime(60_000);
-  presences.noteLeaving([ben]);
+  presences.trackLeaving([ben]);
   const left = Date.now();
   vi.advanceTimersByTime(60_000);
   const again = start();
@@ -107,7 +107,7 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   presences.updateOnline([]);
   expect(aliveAt(presences, 'cleo')).toBe(Date.now());
   vi.advanceTimersByTime(day);
-  presences.noteAlive(['ben']);
+  presences.trackAlive(['ben']);
   presences.updateOnline([]);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
   expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
@@ -122,8 +122,8 @@ test('what a leader has committed stays known if it goes before its next heartbe
     ...{ settings: () => DEFAULT_SETTINGS, readTo: () => 0, known: {}, remember },
     ...{ show: () => undefined, changed: () => undefined },
   });
-  presences.noteHeld('ben', { seq: 7 });
-  presences.noteLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
+  presences.trackHeld('ben', { seq: 7 });
+  presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
 });
 
@@ -138,9 +138,9 @@ test.each([
     ...{ settings: () => ({ ...DEFAULT_SETTINGS, showReading }), readTo: () => 0, known: {} },
     ...{ show: () => undefined, remember: () => undefined, changed },
   });
-  presences.noteLetter('ben', Date.now() + sent, hasReadMark);
+  presences.trackLetter('ben', Date.now() + sent, hasReadMark);
   // Mail arrives in any order.
-  presences.noteLetter('ben', Date.now() - 86_400_000, hasReadMark);
+  presences.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);
   expect(presences.view.lastSeen['ben']?.activeAt).toBe(
     seen === null ? undefined : Date.now() + seen,
   );

@@ -122,7 +122,7 @@ export class PresenceTracker {
   receive(who: PeerKey, presence: Presence): void {
     if (presence.kind === 'has-read') {
       this.#update(who, { readTo: presence.seq });
-      this.#notePendingReads(who, presence.pending ?? []);
+      this.#trackPendingReads(who, presence.pending ?? []);
       this.#options.remember(Object.fromEntries(this.#people));
       this.#options.changed();
       return;
@@ -154,22 +154,22 @@ export class PresenceTracker {
     }
     const heard = [...this.#connected, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
-    this.noteAlive([...this.#online, ...heard]);
+    this.trackAlive([...this.#online, ...heard]);
     for (const key of this.#online)
-      if (!heard.includes(key) && !before.has(key)) this.noteActive(key, now);
+      if (!heard.includes(key) && !before.has(key)) this.trackActive(key, now);
     this.#online = heard;
     this.#options.remember(Object.fromEntries(this.#people));
     if (gone.length > 0) this.#options.changed();
   }
 
   /** Records the last-seen times of the connected peers when this app leaves the group. */
-  noteLeaving(peers: readonly PeerView[]): void {
+  trackLeaving(peers: readonly PeerView[]): void {
     this.updateOnline(peers);
     this.updateOnline([]);
   }
 
   /** Records that these members are active, whatever the evidence. */
-  noteAlive(people: Iterable<PeerKey>): void {
+  trackAlive(people: Iterable<PeerKey>): void {
     const now = wallNow();
     for (const who of new Set(people)) {
       const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
@@ -178,7 +178,7 @@ export class PresenceTracker {
   }
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
-  noteActive(who: PeerKey, at: number): void {
+  trackActive(who: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
     // The end of a connection is recorded anyway.
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
@@ -191,12 +191,12 @@ export class PresenceTracker {
    * Records activity from a member's mailbox letter. Its timestamp reveals when the sender was reading, so it is used only if both
    * sides share read receipts.
    */
-  noteLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
-    if (hasReadMark && this.#options.settings().showReading) this.noteActive(who, at);
+  trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
+    if (hasReadMark && this.#options.settings().showReading) this.trackActive(who, at);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  noteHeld(who: PeerKey, held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
+  trackHeld(who: PeerKey, held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
     const { ids = [], seq = 0 } = held;
     const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
@@ -210,7 +210,7 @@ export class PresenceTracker {
   }
 
   /** The read mark never decreases: a message that is final for its reader may still be pending here. */
-  #notePendingReads(who: PeerKey, reads: PendingReads): void {
+  #trackPendingReads(who: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#options.self() ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
   }

@@ -92,7 +92,7 @@ export const groupSchema = v.object({
   muted: v.optional(v.array(topic)),
   /** For each author, the newest message that the user has read while it was not final. */
   readPending: v.optional(v.record(v.string(), v.string())),
-  /** The newest text that the user has written on another device. See `ReadState.noteSentElsewhere`. */
+  /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
   answer: v.optional(v.object({ seq: number, sentAt: number })),
   /** The other person has deleted this direct chat, and has said so in a note. */
   hasPartnerLeft: v.optional(v.boolean()),

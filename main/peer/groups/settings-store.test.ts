@@ -264,7 +264,7 @@ test('recovers the groups from the backup if the file is missing', () => {
 test('closing is explained once', () => {
   const groups = openSettingsStore(root, log);
   expect(groups.closingExplained()).toBe(false);
-  groups.noteClosingExplained();
+  groups.trackClosingExplained();
   expect(groups.closingExplained()).toBe(true);
   groups.flush();
   expect(openSettingsStore(root, log).closingExplained()).toBe(true);

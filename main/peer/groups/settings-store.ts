@@ -227,7 +227,7 @@ export class SettingsStore {
     return this.#content.closingExplained;
   }
 
-  noteClosingExplained(): void {
+  trackClosingExplained(): void {
     this.#change({ closingExplained: true });
   }
 

@@ -85,7 +85,7 @@ export class UserState implements GroupListener {
    * Leaves a group permanently. The departure record reaches only online members, so notes inform the user's other devices
    * and a direct chat's partner.
    */
-  async leavePermanently(group: GroupSession): Promise<void> {
+  async announceAndLeave(group: GroupSession): Promise<void> {
     const isDirect = group.status?.direct !== undefined;
     const notes = [
       this.devices.announceLeaving(group.ref),

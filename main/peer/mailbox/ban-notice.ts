@@ -88,7 +88,7 @@ export class BanNotices {
   }
 
   /** Posts a notice if a ban has just shut members out. */
-  noteBan(): void {
+  trackBan(): void {
     const { group, roster } = this.#deps;
     const { areForbidden } = group.learners;
     if (areForbidden && !this.#wasForbidden && roster.hasForbiddenBrowsers && roster.isPoster)

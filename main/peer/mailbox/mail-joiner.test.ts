@@ -70,7 +70,7 @@ test('a page that was hidden before its mailbox started rings at once', async ()
 test('an open page gives the members time to answer', async () => {
   const { joiner, read, ring } = guest();
   await read('a', dated);
-  joiner.noteUnanswered(true);
+  joiner.trackUnanswered(true);
   await vi.advanceTimersByTimeAsync(9_000);
   expect(ring).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(2_000);
@@ -82,7 +82,7 @@ test('a request of an earlier run rings only once the relays have shown no welco
   await read('a', dated);
   await joiner.flush();
   expect(ring).not.toHaveBeenCalled();
-  joiner.noteUnanswered(true);
+  joiner.trackUnanswered(true);
   await joiner.flush();
   expect(ring).toHaveBeenCalledOnce();
 });

@@ -68,7 +68,7 @@ export class MailJoiner {
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
-    this.teasers = new TeaserReader(deps.relays, deps.invite, () => this.#noteChange());
+    this.teasers = new TeaserReader(deps.relays, deps.invite, () => this.#trackChange());
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
     // The greetings may have been posted with an earlier invite.
@@ -100,7 +100,7 @@ export class MailJoiner {
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
-  #noteChange(): void {
+  #trackChange(): void {
     if (this.#mayRing) this.#ringAlarm.within(DOORBELL_DELAY_MS);
     this.#deps.onChange();
   }
@@ -141,7 +141,7 @@ export class MailJoiner {
   /**
    * Call it when reading the relays has brought no welcome. The request is marked as refused only if `isComplete`: all relays were read.
    */
-  noteUnanswered(isComplete: boolean): void {
+  trackUnanswered(isComplete: boolean): void {
     const { state } = this.#deps;
     const { joining } = state.data;
     this.#isUnanswered = true;
@@ -149,7 +149,7 @@ export class MailJoiner {
       joining.isRefused = true;
       state.changed();
     }
-    this.#noteChange();
+    this.#trackChange();
   }
 
   /**
@@ -211,7 +211,7 @@ export class MailJoiner {
     joining.requestedAt = wallNow();
     state.changed();
     if (!this.#hasFailed) greetings.markPosted(records.length);
-    this.#noteChange();
+    this.#trackChange();
   }
 }
 

@@ -95,7 +95,7 @@ export class MailReader {
     // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
     // again.
     this.#deps.state.machine.group = this.#deps.roster.view;
-    for (const one of kept) this.#noteLetter(one);
+    for (const one of kept) this.#trackLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
   }
@@ -168,7 +168,7 @@ export class MailReader {
   }
 
   /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
-  #noteLetter({ events, letter, postedAt }: ReceivedLetter): void {
+  #trackLetter({ events, letter, postedAt }: ReceivedLetter): void {
     const { core, onLetter, state } = this.#deps;
     const { checkpoints, run } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(

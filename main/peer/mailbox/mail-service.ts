@@ -179,7 +179,7 @@ export class MailService {
       state,
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
       viewOf: (relay) => this.#viewOf(relay),
-      onStored: () => this.#signalling?.noteActivity(),
+      onStored: () => this.#signalling?.trackActivity(),
       onChange,
     });
     const notices = new NoticePoster({ keys, relays, roster, state });
@@ -208,7 +208,7 @@ export class MailService {
       onBanned: () => this.#bans.post(),
       onRefused: ({ admission, keys }) => {
         this.#refusals.add(admission);
-        group.turnedAway.note(admission, keys.member.name);
+        group.turnedAway.track(admission, keys.member.name);
       },
     });
     const { doorbells } = ringing;
@@ -271,7 +271,7 @@ export class MailService {
    * The user's read mark has advanced. Without a quorum, reading a pending message makes a receipt due here. With one, the message soon
    * gets a seq, and the state machine makes the receipt due.
    */
-  noteReadMark(): void {
+  trackReadMark(): void {
     const { roster, state } = this.#owner;
     const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
     if (reads !== this.#pendingReads && !roster.hasQuorum) state.machine.requireReceipt('due');
@@ -380,7 +380,7 @@ export class MailService {
     }
     // A welcome for this device after it has joined counts as an ordinary letter: its sender has missed the join.
     const letter = isSought ? received.letter : { ...received.letter, welcome: null };
-    this.#signalling?.noteActivity();
+    this.#signalling?.trackActivity();
     if (this.#inbox.push({ ...received, letter }) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
 
@@ -436,7 +436,7 @@ export class MailService {
     this.#hasUnapplied = this.#inbox.length > 0;
     if (!this.#hasUnapplied) this.#bans.report();
     if (this.#deps.core.replica === null) {
-      this.#joiner?.noteUnanswered(this.#relaySubscription.isSynced);
+      this.#joiner?.trackUnanswered(this.#relaySubscription.isSynced);
       return;
     }
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
@@ -448,7 +448,7 @@ export class MailService {
     onRead();
     this.#reader.adopt();
     this.#syncWithGroup();
-    this.#bans.noteBan();
+    this.#bans.trackBan();
     const admitAt = await this.#admitter.admit(isForced);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     this.#refusals.post();

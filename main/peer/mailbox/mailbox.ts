@@ -210,8 +210,8 @@ export class Mailbox {
   }
 
   /** Called when the user's read mark has advanced. The next receipt reports it. */
-  noteReadMark(): void {
-    this.#service?.noteReadMark();
+  trackReadMark(): void {
+    this.#service?.trackReadMark();
   }
 
   /** Resolves once each upload that is due has succeeded or failed. */

@@ -75,7 +75,7 @@ class Authors {
     return this.#lastMessages[index];
   }
 
-  note(entry: Entry): void {
+  track(entry: Entry): void {
     if (entry.kind !== 'message') return;
     const index = this.#indexes.get(entry.author) ?? this.#lastMessages.length;
     if (index === this.#lastMessages.length) this.#indexes.set(entry.author, index);
@@ -96,7 +96,7 @@ export function encodeCompactEntries(frame: Entries): Uint8Array {
   const authors = new Authors();
   for (let i = 1; i < entries.length; i++) {
     const [before, entry] = [entries[i - 1] as Entry, entries[i] as Entry];
-    authors.note(before);
+    authors.track(before);
     if (i < entries.length - 1 && writeShort(entry, before, authors)) continue;
     writer.u8(IN_FULL);
     writeEntries(writer, before, [entry]);
@@ -169,7 +169,7 @@ function readAfter(reader: ByteReader, first: Entry, group: Uint8Array): Entry[]
   const [entries, authors, allocate] = [[first], new Authors(), blockAllocator()];
   let [before, bytes] = [first, framedBytes(first.body)];
   while (entries.length <= count) {
-    authors.note(before);
+    authors.track(before);
     const form = reader.u8();
     const entry =
       form < IN_FULL

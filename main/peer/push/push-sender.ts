@@ -105,7 +105,7 @@ export class PushSender implements Ringing {
 
   async claim(job: Job, letter: Letter): Promise<PendingClaim> {
     const isFirstPost = job.task === 'messages' || job.task === 'entries';
-    if (isFirstPost) this.#hear(letter);
+    if (isFirstPost) this.#addTextsOf(letter);
     await this.#records.resolveReplies();
     const ids = recordsIn(letter).map(({ id }) => id);
     const scope = job.task === 'ring' ? 'all' : isFirstPost ? 'carried' : 'none';
@@ -128,13 +128,13 @@ export class PushSender implements Ringing {
   }
 
   read(letter: Letter): void {
-    if (letter.welcome === null) this.#hear(letter);
+    if (letter.welcome === null) this.#addTextsOf(letter);
     if (letter.push !== undefined) this.#ringer.read(letter.push, now());
     this.#afterLetter();
   }
 
   /** Handles the replica's new records, to notify the browser peers whose push subscription only computers have. */
-  hearReplica(records: readonly Message[]): void {
+  handleReplicaRecords(records: readonly Message[]): void {
     const sealed = [...this.#deps.members.push.all].filter(
       ([key]) => !(key in this.#mail.subscriptions),
     );
@@ -171,8 +171,8 @@ export class PushSender implements Ringing {
     await Promise.all(this.#sending);
   }
 
-  #hear(letter: Letter): void {
-    if (this.canRing) this.#ringer.hear(this.#records.add(recordsIn(letter), 'letter'), now());
+  #addTextsOf(letter: Letter): void {
+    if (this.canRing) this.#ringer.addTexts(this.#records.add(recordsIn(letter), 'letter'), now());
   }
 
   /** The device whose first welcome this job posts, as far as this peer knows. */

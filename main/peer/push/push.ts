@@ -76,6 +76,6 @@ export class Push {
         : [],
     );
     const final = committed.filter((entry) => entry.kind === 'message');
-    void this.#sender?.then((sender) => sender.hearReplica([...final, ...pending]));
+    void this.#sender?.then((sender) => sender.handleReplicaRecords([...final, ...pending]));
   }
 }

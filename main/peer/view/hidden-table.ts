@@ -21,7 +21,7 @@ export class HiddenTable {
   }
 
   /** Hides or unhides a message. If it is hidden twice, the first admin is kept. */
-  note({ author, isHidden, message }: Extract<MessageChange, { readonly kind: 'hiding' }>): void {
+  track({ author, isHidden, message }: Extract<MessageChange, { readonly kind: 'hiding' }>): void {
     const id = idBytes(message);
     if (isHidden) {
       this.#run.hide.run(id, keyBytes(author));

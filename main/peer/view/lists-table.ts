@@ -51,7 +51,7 @@ export class ListsTable {
   }
 
   /** Records that a member left at `seq`. Returns the places of the lists that they may be on. */
-  noteDeparture(author: PersonKey, seq: Seq): readonly Place[] {
+  trackDeparture(author: PersonKey, seq: Seq): readonly Place[] {
     this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
     return this.#run.listsWith.all(keyBytes(author)) as Place[];
   }

@@ -102,7 +102,7 @@ export class RowWriter {
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);
-    return leaver === null ? NO_PLACES : this.#tables.lists.noteDeparture(leaver, row.seq);
+    return leaver === null ? NO_PLACES : this.#tables.lists.trackDeparture(leaver, row.seq);
   }
 
   #numberOf(author: PeerKey): number {
@@ -125,7 +125,7 @@ export class RowWriter {
         return this.#move(change, entry);
       case 'hiding':
         this.#tables.search.beforeTextChange(message);
-        this.#tables.hidden.note(change);
+        this.#tables.hidden.track(change);
         break;
       case 'pick':
       case 'option':

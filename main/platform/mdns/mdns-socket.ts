@@ -109,7 +109,7 @@ export class MdnsSocket implements MulticastSocket {
     });
     this.#socket = socket;
     socket.on('error', (error) => this.#failed(socket, error.message));
-    socket.on('message', (datagram, { address }) => this.#hear(datagram, address));
+    socket.on('message', (datagram, { address }) => this.#handleDatagram(datagram, address));
     socket.bind(PORT, () => {
       this.#failure = '';
       socket.setBroadcast(true);
@@ -145,7 +145,7 @@ export class MdnsSocket implements MulticastSocket {
     }
   }
 
-  #hear(datagram: Buffer, from: string): void {
+  #handleDatagram(datagram: Buffer, from: string): void {
     if (datagram.length > DATAGRAM_BYTES_MAX || !datagram.includes(FOR_LOCKSTEP)) return;
     if (!this.#networks.some((network) => isIn(network, from)) || !this.#limiter.tryTake(from))
       return;

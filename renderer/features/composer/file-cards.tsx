@@ -5,7 +5,7 @@ import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';

@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { lastSeenAt, peopleOf } from '../../store/selectors.ts';

@@ -11,7 +11,7 @@ import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
-import { isReachableFromInternet, addressScopeOf } from '../../text/reach.ts';
+import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isMailLink, seedsIn } from '../../text/invite-link.ts';
-import { isReachableFromInternet, addressScopeOf } from '../../text/reach.ts';
+import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { describeTerms } from './invite-terms.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useOpenInvites } from './use-invites.ts';

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
-import { addressScopeOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/address-scope.ts';
 import './join-code.css';
 
 const SECOND_MS = 1_000;

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { InviteReach, PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { addressScopeOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/address-scope.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
 

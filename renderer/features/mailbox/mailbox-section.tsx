@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { hasUsableRelay } from '../../../shared/mailbox/reach.ts';
+import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { deviceName } from '../../store/selectors.ts';

@@ -8,7 +8,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
-import { isDhtAddress, addressScopeOf } from '../../text/reach.ts';
+import { isDhtAddress, addressScopeOf } from '../../text/address-scope.ts';
 import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';

@@ -17,7 +17,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
-import { addressScopeOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/address-scope.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { addressScopeOf } from '../../text/reach.ts';
+import { addressScopeOf } from '../../text/address-scope.ts';
 import { Banner } from './banner.tsx';
 
 /** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */

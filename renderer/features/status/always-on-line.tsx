@@ -5,7 +5,7 @@
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';

@@ -4,7 +4,7 @@
  */
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

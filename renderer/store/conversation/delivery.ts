@@ -1,7 +1,7 @@
 /** Derives the delivery state of one of the user's messages from peer connections, the mailbox and read receipts. Pure. */
 import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { canPostMail, usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isOnServer } from '../../../shared/mailbox/status.ts';
 import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';

@@ -3,7 +3,7 @@
  * row on every render: nothing here scans the whole conversation.
  */
 import { t } from '../../../shared/i18n/texts.ts';
-import { usesMailbox } from '../../../shared/mailbox/reach.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { MessageId, PeerStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';

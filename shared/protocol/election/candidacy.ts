@@ -3,7 +3,7 @@
  * election.ts decides whether there is a reason to campaign.
  */
 import type { Heartbeat } from '../messages.ts';
-import { noteStatusChange } from '../output.ts';
+import { trackStatusChange } from '../output.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';
 
@@ -125,7 +125,7 @@ export function extendWaitForWinner(
   const { winner } = candidacy;
   if (winner === null || winner.id !== from || synchronising === null) return;
   if (winner.until !== 0 && synchronising <= winner.progress) return;
-  if (winner.until === 0) noteStatusChange(s);
+  if (winner.until === 0) trackStatusChange(s);
   const until = s.now + s.config.syncMs;
   candidacy.winner = { id: from, progress: synchronising, until };
   candidacy.waitUntil = Math.max(candidacy.waitUntil, until);
@@ -137,7 +137,7 @@ export function forgetLostWinner(s: ReplicaState): void {
   if (winner === null || isConnected(s, winner.id)) return;
   forgetWinner(s);
   clearElectionDelay(s);
-  noteStatusChange(s);
+  trackStatusChange(s);
 }
 
 export function forgetWinner(s: ReplicaState): void {
@@ -154,7 +154,7 @@ export function backOff(s: ReplicaState): void {
 }
 
 /** Records a failed attempt: backs off, and for a while does not ANSWER other candidates. */
-export function noteFailure(s: ReplicaState): void {
+export function trackFailure(s: ReplicaState): void {
   (s.candidacy as Candidacy).failedUntil = s.now + s.config.prepareMs;
   backOff(s);
 }
@@ -172,7 +172,7 @@ export function replyTimeoutMs(s: ReplicaState, ms: number): number {
 }
 
 /** Records that this leader moves to a higher epoch because a follower had promised one above its own. */
-export function noteEpochRaise(s: ReplicaState): void {
+export function trackEpochRaise(s: ReplicaState): void {
   const candidacy = s.candidacy as Candidacy;
   candidacy.raises = raisesLately(s) + 1;
   candidacy.raisedAt = s.now;
@@ -193,7 +193,7 @@ function raisesLately({ candidacy, now, config }: ReplicaState): number {
 // ---- flap damping ------------------------------------------------------------------------------
 
 /** Starts flap damping if this peer was the leader. */
-export function noteLostLead(s: ReplicaState): void {
+export function trackLostLead(s: ReplicaState): void {
   const { role } = s;
   const led = role.kind === 'leading' || (role.kind === 'leading-provisionally' && role.resumable);
   if (led && !s.membership.leaving) yieldForLonger(s);

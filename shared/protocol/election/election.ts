@@ -24,7 +24,7 @@ import type {
   Reject,
   Support,
 } from '../messages.ts';
-import { afterWrites, nextRequest, noteStatusChange, send, sendAfterWrites } from '../output.ts';
+import { afterWrites, nextRequest, trackStatusChange, send, sendAfterWrites } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { observeEpochNumber, raisePromise } from './promise.ts';
 import type { PreVoting, Preparing, CampaignReason, Synchronising } from '../roles.ts';
@@ -37,7 +37,7 @@ import {
   campaignNow,
   isCampaignDue,
   cancelCampaign,
-  noteFailure,
+  trackFailure,
   replyTimeoutMs,
   postponeCampaign,
   waitForHigher,
@@ -214,7 +214,7 @@ function askForSupport(s: ReplicaState, attempt: PreVoting, peer: PeerId): void 
  * Records the active voter sets that a voter reports: this peer's log may lack them, and their members are trusted
  * (V8).
  */
-function noteReportedVoters(s: ReplicaState, by: PeerState, lists: readonly VoterIds[]): void {
+function trackReportedVoters(s: ReplicaState, by: PeerState, lists: readonly VoterIds[]): void {
   if (wasVoter(s, by))
     (s.reportedVoterSets as Map<PeerKey, readonly VoterIds[]>).set(by.key, lists);
 }
@@ -222,7 +222,7 @@ function noteReportedVoters(s: ReplicaState, by: PeerState, lists: readonly Vote
 /** ELECTION (pre-vote): refuses in favour of a leader, answers and campaigns, or supports. Persists nothing. */
 export function onElection(s: ReplicaState, from: PeerState, election: Election): void {
   if (s.stopped) return;
-  noteReportedVoters(s, from, [election.list]);
+  trackReportedVoters(s, from, [election.list]);
   const { round } = election;
   const leader = leaderAgainst(s, from) ?? synchronisingWinner(s, from.id);
   if (leader !== null) {
@@ -281,7 +281,7 @@ export function onPreVoteReply(
 ): void {
   const { attempt } = s;
   const from = peer.id;
-  if (reply.kind === 'support') noteReportedVoters(s, peer, reply.lists);
+  if (reply.kind === 'support') trackReportedVoters(s, peer, reply.lists);
   if (attempt?.kind !== 'looking' || reply.round !== attempt.round) return;
   attempt.awaited.delete(from);
   switch (reply.kind) {
@@ -391,9 +391,9 @@ function tallyVotes(s: ReplicaState, views: ReadonlyMap<PeerId, LogSummary>): Vo
 }
 
 function failAttempt(s: ReplicaState): void {
-  if (s.attempt?.kind === 'synchronising') noteStatusChange(s);
+  if (s.attempt?.kind === 'synchronising') trackStatusChange(s);
   endAttempt(s);
-  noteFailure(s);
+  trackFailure(s);
 }
 
 /** Promises itself an epoch above every one seen. PREPARE is sent once that promise is durable. */
@@ -501,7 +501,7 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
     deadline: s.now + replyTimeoutMs(s, s.config.syncMs),
   };
   beginAttempt(s, synchronising);
-  noteStatusChange(s);
+  trackStatusChange(s);
   sendHeartbeatsSoon(s);
   fetchRest(s, synchronising, 'end');
 }

@@ -7,12 +7,12 @@ import { HEARTBEAT_MS_MIN } from '../config.ts';
 import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import type { Heartbeat } from '../messages.ts';
-import { noteStatusChange, send } from '../output.ts';
+import { trackStatusChange, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import type { Following } from '../roles.ts';
-import { isGroupIdle, noteGroupActivity } from './idle.ts';
+import { isGroupIdle, trackGroupActivity } from './idle.ts';
 import { probe } from '../replication/sequencer.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
 import {
@@ -126,7 +126,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   const isBelieved = isTrustedPeer(s, peer);
   const heartbeat = isBelieved ? told : withoutClaims(told);
   // The sender has left the idle state (E15).
-  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteGroupActivity(s);
+  if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);
   // A leaving peer waits for this reply to its announcement (E18).
   if (heartbeat.leaving && !peer.leaving) peer.nextHeartbeatAt = s.now;
   peer.heartbeat = heartbeat;
@@ -134,7 +134,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
   observeEpochNumber(s, heartbeat.epoch.number);
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
-  if (wasHearing !== peer.hearsUs) noteStatusChange(s);
+  if (wasHearing !== peer.hearsUs) trackStatusChange(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
   if (heartbeat.echo !== null) {
     peer.rttMs = Math.max(0, s.now - heartbeat.echo.stamp - heartbeat.echo.heldMs);

@@ -13,7 +13,7 @@ export function isGroupIdle({ busyAt, config, now }: ReplicaState): boolean {
 }
 
 /** Records activity, local or signalled by a peer's faster heartbeats. */
-export function noteGroupActivity(s: ReplicaState): void {
+export function trackGroupActivity(s: ReplicaState): void {
   const wasQuiet = isGroupIdle(s);
   (s as { busyAt: number }).busyAt = s.now;
   if (!wasQuiet) return;

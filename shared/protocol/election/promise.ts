@@ -25,7 +25,7 @@ export function raisePromise(s: ReplicaState, epoch: Epoch): void {
 }
 
 /** Records that a promise is durable. */
-export function notePromiseStored(s: ReplicaState, epoch: Epoch): void {
+export function trackPromiseStored(s: ReplicaState, epoch: Epoch): void {
   (s as Promised).durablePromised = epoch;
 }
 

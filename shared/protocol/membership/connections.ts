@@ -11,7 +11,7 @@ import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, isLearnersId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
-import { disconnect, noteAddressChange, noteStatusChange, send } from '../output.ts';
+import { disconnect, trackAddressChange, trackStatusChange, send } from '../output.ts';
 import { PeerState } from '../peers.ts';
 import { observeEpochNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
@@ -43,11 +43,11 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   const peers = s.peers as Map<PeerId, PeerState>;
   if (known === undefined) peers.set(peer.id, new PeerState(peer, s.config, s.now));
   else known.reconnect(peer, s.now);
-  noteReported(s, peer, peer.promised);
+  trackReported(s, peer, peer.promised);
   limitNonVoterConnections(s, isFinalLearner(s, peer.key));
-  if (s.isLearner) noteAddressChange(s);
+  if (s.isLearner) trackAddressChange(s);
   if (restarted) unfollowRestartedLeader(s, peer.id);
-  noteStatusChange(s);
+  trackStatusChange(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
   greet(s, peer.id);
   if (leaderRoute(s) === peer.id) resubmit(s);
@@ -121,7 +121,7 @@ function greet(s: ReplicaState, peer: PeerId): void {
 }
 
 /** Persists a peer's address and the highest promise that it has reported. */
-export function noteReported(
+export function trackReported(
   s: ReplicaState,
   peer: Omit<ConnectedPeer, 'promised'>,
   promised: Epoch,
@@ -146,8 +146,8 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
   if (peer === undefined) return;
   peer.hasConnection = false;
   cancelWants(s, id);
-  noteStatusChange(s);
-  if (s.isLearner) noteAddressChange(s);
+  trackStatusChange(s);
+  if (s.isLearner) trackAddressChange(s);
   if (refused) peer.suspected = true;
 }
 
@@ -161,11 +161,11 @@ export function updateSuspicions(s: ReplicaState): void {
     const silent = peer.detector.isSuspect(s.now);
     if (silent && !peer.suspected) {
       peer.suspected = true;
-      noteStatusChange(s);
+      trackStatusChange(s);
     } else if (!silent && peer.suspected && peer.hasConnection) {
       peer.suspected = false;
       peer.detector.widen(s.now);
-      noteStatusChange(s);
+      trackStatusChange(s);
     }
   }
 }

@@ -12,7 +12,7 @@ import { leadWaitMs } from '../config.ts';
 import { keyBoundTo } from './known-peers.ts';
 import { isLearnersId } from './learners.ts';
 import type { Join, JoinRefused } from '../messages.ts';
-import { disconnect, emit, noteAddressChange, noteStatusChange, send } from '../output.ts';
+import { disconnect, emit, trackAddressChange, trackStatusChange, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
 import type { Leading } from '../roles.ts';
@@ -156,8 +156,8 @@ export function onLeave(s: ReplicaState, from: PeerState): void {
 /** Sets the members that left permanently or were removed. They are neither dialled nor kept as voters. */
 export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
   (s.membership as MembershipState).former = keys;
-  noteAddressChange(s);
-  noteStatusChange(s);
+  trackAddressChange(s);
+  trackStatusChange(s);
 }
 
 /** True if the voters other than `who` and the former members still form a quorum. */
@@ -201,7 +201,7 @@ export function resetMembershipAfterPause(s: ReplicaState): void {
 export function maybeReconfigure(s: ReplicaState, role: Leading): void {
   const list = newestVoterSet(s);
   if (list === null) return;
-  noteUnheard(s, list.voters);
+  trackUnheard(s, list.voters);
   if (list.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;
   const { joins, leaves } = s.membership;
   const mayChange =
@@ -222,7 +222,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
   if (list.voters.length === 1) {
     (s.membership as MembershipState).guest = { seq: s.log.last.seq, epoch: role.epoch, at: s.now };
   }
-  noteStatusChange(s);
+  trackStatusChange(s);
 }
 
 /**
@@ -276,7 +276,7 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
   );
   // A learner adds only its successor: in a voter set of three, a leader of an older version would never remove the learner (E13).
   const next = withNewcomers(s, old, s.isLearner && old.length > 1 ? [] : newcomers);
-  for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) noteGone(s, id);
+  for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) trackGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);
   leaves.clear();
   return sameMembers(next, old) ? null : next;
@@ -434,7 +434,7 @@ function canAdd(s: ReplicaState, old: readonly Member[], next: readonly Member[]
 }
 
 /** Starts or clears each voter's eviction timer, depending on whether a connected voter hears it. */
-function noteUnheard(s: ReplicaState, members: readonly Member[]): void {
+function trackUnheard(s: ReplicaState, members: readonly Member[]): void {
   const { unheardSince } = s.membership as MembershipState;
   for (const id of unheardSince.keys()) {
     if (!members.some((member) => member.id === id)) unheardSince.delete(id);
@@ -461,7 +461,7 @@ function isAway(s: ReplicaState, id: PeerId): boolean {
 }
 
 /** Records a voter's removal. An eviction, unlike a graceful leave, doubles its next eviction timeout. */
-function noteGone(s: ReplicaState, id: PeerId): void {
+function trackGone(s: ReplicaState, id: PeerId): void {
   const { unheardSince, leaves, evictions } = s.membership as MembershipState;
   unheardSince.delete(id);
   const saidGoodbye = leaves.has(id) || s.peers.get(id)?.leaving === true;
@@ -524,7 +524,7 @@ export function onMoved(s: ReplicaState, address: string): void {
  * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
  * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no newcomer.
  */
-export function noteFirstVote(s: ReplicaState, key: PeerKey, list: readonly Member[]): void {
+export function trackFirstVote(s: ReplicaState, key: PeerKey, list: readonly Member[]): void {
   const { bound, newcomers } = s.membership as MembershipState;
   if (key === s.self.key ? list.length > 1 : bound) newcomers.set(key, s.now);
 }

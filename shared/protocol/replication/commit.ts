@@ -5,9 +5,9 @@
 import { assert } from '../../assert.ts';
 import { decodeVoters } from '../wire/codec.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
-import { noteFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
+import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
 import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
-import { deliver, disconnect, noteAddressChange, noteStatusChange, write } from '../output.ts';
+import { deliver, disconnect, trackAddressChange, trackStatusChange, write } from '../output.ts';
 import { type ReplicaState, newestVoterSet } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 
@@ -41,7 +41,7 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
   assert(decoded.ok, 'a voters entry was checked before it was appended');
   for (const member of decoded.value) {
     const known = s.known.get(member.key);
-    if (known?.bound !== true) noteFirstVote(s, member.key, decoded.value);
+    if (known?.bound !== true) trackFirstVote(s, member.key, decoded.value);
     // A promise made under another id binds only that former vote (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
@@ -52,7 +52,7 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
       disconnect(s, member.id, 'ID_TAKEN');
     }
   }
-  noteAddressChange(s);
-  noteStatusChange(s);
+  trackAddressChange(s);
+  trackStatusChange(s);
   if (newestVoterSet(s)?.seq === entry.seq) onNewestVoterSetFinal(s);
 }

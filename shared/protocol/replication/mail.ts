@@ -5,10 +5,10 @@
  */
 import { assertNever } from '../../assert.ts';
 import { clearElectionDelay } from '../election/candidacy.ts';
-import { noteGroupActivity } from '../election/idle.ts';
+import { trackGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';
 import { onAddresses } from '../membership/addresses.ts';
-import { emit, nextRequest, noteStatusChange, read } from '../output.ts';
+import { emit, nextRequest, trackStatusChange, read } from '../output.ts';
 import type { Checkpoint, Mail } from '../ready.ts';
 import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
@@ -49,7 +49,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
     case 'members': {
       const writes = s.out.ops.length;
       onAddresses(s, mail.members);
-      if (s.out.ops.length > writes) noteStatusChange(s);
+      if (s.out.ops.length > writes) trackStatusChange(s);
       break;
     }
     case 'checkpoint':
@@ -63,7 +63,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
       assertNever(mail, 'mail');
   }
   if (wasBlocked === needsAnotherVoter(s) || !isQuorumAlone(s)) return;
-  noteStatusChange(s);
+  trackStatusChange(s);
   // This peer has just become a quorum by itself, so the backoff from the elections that it lost before no longer
   // applies.
   if (wasBlocked && s.candidacy.winner === null) clearElectionDelay(s);
@@ -133,7 +133,7 @@ function dropReusedPositions(s: ReplicaState, final: readonly Entry[]): void {
 
 function commitCheckpoint(s: ReplicaState, seq: Seq): void {
   const final = s.log.slice(s.commitIndex + 1, seq);
-  noteGroupActivity(s);
+  trackGroupActivity(s);
   commitTo(s, seq);
   unfollowOutdatedLeader(s);
   orderHeldFor(s, final);
@@ -172,7 +172,7 @@ function onContradiction(s: ReplicaState, { by, seq }: Checkpoint): void {
   diverged.add(by);
   ahead.delete(by);
   emit(s, { kind: 'diverged', peer, seq, stopped: false });
-  noteStatusChange(s);
+  trackStatusChange(s);
 }
 
 /** Restores a promise that this peer made before its data were rolled back, and leaves any lower epoch (M8). */

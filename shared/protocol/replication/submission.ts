@@ -7,7 +7,7 @@
  * holds its predecessors (V1). Ids evicted from memory are looked up on disk.
  */
 import { appendOwn } from './append.ts';
-import { noteGroupActivity } from '../election/idle.ts';
+import { trackGroupActivity } from '../election/idle.ts';
 import { isFinalLearner } from '../membership/learners.ts';
 import { isKnownVoter } from '../trust.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
@@ -475,7 +475,7 @@ function attachMailed(
 
 function receiveMailed(s: ReplicaState, message: Message): void {
   const { id } = message;
-  noteGroupActivity(s);
+  trackGroupActivity(s);
   const leads = s.role.kind === 'leading' || s.role.kind === 'leading-provisionally';
   if (leads) orderAttached(s, message);
   if (s.log.has(id) || s.pending.has(id)) return;

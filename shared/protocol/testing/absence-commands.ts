@@ -40,7 +40,7 @@ export class AbsenceCommands {
         for (const each of args) stage.hostFor(Number(each)).isLearner = true;
         return true;
       case 'record':
-        stage.learners.note(stage.send(id, second, 0), stage.host(id).self);
+        stage.learners.track(stage.send(id, second, 0), stage.host(id).self);
         return true;
       case 'awaits':
         stage.awaitingMail.add(id);

@@ -14,7 +14,7 @@ export class LearnerRecords {
   /** For each process, the record count at which all records were last final there. Avoids scanning the records after each event. */
   readonly #allFinal = new Map<number, number>();
 
-  note(id: MessageId, learner: Member): void {
+  track(id: MessageId, learner: Member): void {
     this.#records.set(id, learner);
   }
 

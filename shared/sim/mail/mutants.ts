@@ -39,7 +39,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'requests-bring-no-welcome': {
     file: '../mailbox/machine.ts',
-    find: 'else this.#noteRequest(device, relay, createdAt, now);',
+    find: 'else this.#trackRequest(device, relay, createdAt, now);',
     replace: '',
   },
   'no-second-copy': {
@@ -69,7 +69,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'everybody-welcomes': {
     file: '../mailbox/machine.ts',
-    find: 'this.#noteStored(believed, events, this.#contentsOf(believed, commit));',
+    find: 'this.#trackStored(believed, events, this.#contentsOf(believed, commit));',
     replace: '',
   },
 };

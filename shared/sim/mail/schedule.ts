@@ -112,7 +112,7 @@ class Schedule {
     this.#post(visits, world.time + lengthMs, false);
     const quits = this.#isCalm || world.random.chance(0.85);
     if (quits) this.#post(visits, world.time, true);
-    for (const visit of visits) this.#noteClaims(visit, quits && lengthMs > 5_000);
+    for (const visit of visits) this.#trackClaims(visit, quits && lengthMs > 5_000);
   }
 
   #start(device: SimDevice): Visit {
@@ -213,7 +213,7 @@ class Schedule {
       throw new Broken(`welcomes: device ${visit.device.member.id} posts a second one`);
   }
 
-  #noteClaims(visit: Visit, hadTime: boolean): void {
+  #trackClaims(visit: Visit, hadTime: boolean): void {
     const { devices, hasWrongClocks } = this.world;
     if (!visit.hasReadAll) return;
     visit.read();

@@ -304,7 +304,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/heartbeat.ts',
-        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) noteGroupActivity(s);',
+        find: 'if (isBelieved && told.intervalMs < (peer.heartbeat?.intervalMs ?? 0)) trackGroupActivity(s);',
         replace: '',
       },
     ],

@@ -3,7 +3,7 @@
  * the page; all others go to the worker.
  */
 import { base64UrlOf, bytesOfHex } from '../../../main/peer/bytes.ts';
-import { noteJoined } from '../../../renderer/store/site-storage.ts';
+import { trackJoined } from '../../../renderer/store/site-storage.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isInviteLink } from '../../../shared/invites/link.ts';
 import {
@@ -16,7 +16,7 @@ import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/result.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerPort } from './held-requests.ts';
-import { noteOutcome } from './invitation.ts';
+import { trackOutcome } from './invitation.ts';
 
 /** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
 const DOWNLOAD_MS = 60_000;
@@ -36,14 +36,14 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
-      if (joined.ok) noteOutcome(form.invite, true);
+      if (joined.ok) trackOutcome(form.invite, true);
       if (joined.ok) onJoined();
       return joined;
     },
     async leaveGroup(args) {
       const { groups } = await inWorker.getApp({});
       const id = groups.find(({ ref }) => ref === args.group)?.group ?? '';
-      noteJoined(base64UrlOf(bytesOfHex(id)), false);
+      trackJoined(base64UrlOf(bytesOfHex(id)), false);
       return inWorker.leaveGroup(args);
     },
     acceptDeviceLink: (args) => inWorker.acceptDeviceLink(args).finally(onJoined),

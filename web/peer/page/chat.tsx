@@ -20,7 +20,7 @@ import { createBridge } from './bridge.ts';
 import { holdUntilOpen, restoreHeldTexts } from './held-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallOffer } from './install-hint.tsx';
-import { forgetInvitation, groupNameIn, invitationInAddress, noteOutcome } from './invitation.ts';
+import { forgetInvitation, groupNameIn, invitationInAddress, trackOutcome } from './invitation.ts';
 import { PageLoading } from './page-loading.tsx';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
@@ -68,7 +68,7 @@ export function openChat(
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
     void bridge.getApp({}).then(({ selected }) => {
-      noteOutcome(link, selected !== null);
+      trackOutcome(link, selected !== null);
       if (selected !== null) onJoined();
     });
   Object.assign(window, { lockstep: bridge });

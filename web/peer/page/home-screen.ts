@@ -24,7 +24,7 @@ export function isFragmentUsed(): boolean {
   }
 }
 
-export function noteFragmentUsed(): void {
+export function trackFragmentUsed(): void {
   if (isIphoneHomeScreenApp && location.hash !== '') localStorage.setItem(USED, location.hash);
 }
 

@@ -1,10 +1,10 @@
 /** The invitation in the address's fragment, which browsers never send to a server. */
-import { hasJoined, noteJoined, takeAccepted } from '../../../renderer/store/site-storage.ts';
+import { hasJoined, trackJoined, takeAccepted } from '../../../renderer/store/site-storage.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { linksDevice } from '../../../shared/invites/pairing-link.ts';
 import { ok } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { isFragmentUsed, noteFragmentUsed } from './home-screen.ts';
+import { isFragmentUsed, trackFragmentUsed } from './home-screen.ts';
 
 /** The fragment is an invite link, or only that link's query. It may be damaged; the form says so. */
 export function invitationInAddress(): string | null {
@@ -30,9 +30,9 @@ export function isLinkOfOwnGroup(link: string | null): boolean {
 }
 
 /** Tells the site's invitation page whether to lead straight to the chat the next time. */
-export function noteOutcome(link: string, isJoined: boolean): void {
+export function trackOutcome(link: string, isJoined: boolean): void {
   const invite = findInvite(link, ok);
-  if (invite.ok) noteJoined(invite.value.group, isJoined);
+  if (invite.ok) trackJoined(invite.value.group, isJoined);
 }
 
 /**
@@ -45,6 +45,6 @@ export function forgetLinkOfDevice(): void {
 
 /** Removes the invite secret from the URL, so that it ends up neither in the browser's history nor in a link that the user shares. */
 export function forgetInvitation(): void {
-  noteFragmentUsed();
+  trackFragmentUsed();
   history.replaceState(history.state, '', location.pathname + location.search);
 }

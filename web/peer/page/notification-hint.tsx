@@ -7,7 +7,7 @@ import { MissingNotificationPermission } from '../../../renderer/features/settin
 import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { recipientsOf } from '../../../renderer/store/conversation/holders.ts';
-import { ringReachOf } from '../../../shared/push/reach.ts';
+import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
 import { Banner } from '../../../renderer/features/shell/banner.tsx';
@@ -50,7 +50,9 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
-  const reach = useChat(({ status }) => ringReachOf(isJoining ? null : status, FORWARDER !== null));
+  const reach = useChat(({ status }) =>
+    ringAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
+  );
   const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);

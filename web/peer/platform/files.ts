@@ -35,7 +35,7 @@ async function open(path: string, mode: OpenMode): Promise<OpenFile> {
   const blob = await blobs.open(node.id);
   const write = async (bytes: Uint8Array, at: number): Promise<void> => {
     await blob.write(bytes, at);
-    tree.noteWrite(node);
+    tree.trackWrite(node);
   };
   return {
     ...blob,
@@ -112,7 +112,7 @@ export const files: Files = {
     const { blobs, tree } = mounted();
     const node = tree.file(path);
     await using(blobs.open(node.id), (blob) => blob.truncate(size));
-    tree.noteWrite(node);
+    tree.trackWrite(node);
   },
   async stat(path) {
     const size = await using(open(path, 'read'), (file) => file.size());

@@ -216,7 +216,7 @@ export class BrowserHost {
 
   async #answer(question: WorkerCall): Promise<unknown> {
     if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
-      this.#suspender.noteUse();
+      this.#suspender.trackUse();
     if (question.kind === 'request') {
       const answer = await answerRequest(question, this.#handlers, this.#log);
       this.#lastScreen.invalidate();

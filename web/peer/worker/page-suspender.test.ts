@@ -34,7 +34,7 @@ test('a page suspends after the grace, keeps no timer, and resumes at once', () 
 test('a use resumes a hidden page for another grace', () => {
   const { calls, suspender } = hiddenPage('none');
   vi.advanceTimersByTime(GRACE_MS);
-  suspender.noteUse();
+  suspender.trackUse();
   vi.advanceTimersByTime(GRACE_MS);
   expect(calls).toEqual(['suspend', 'resume', 'suspend']);
 });

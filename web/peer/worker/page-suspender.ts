@@ -47,11 +47,11 @@ export class PageSuspender {
   setVisible(isVisible: boolean): void {
     if (isVisible === this.#isVisible) return;
     this.#isVisible = isVisible;
-    this.noteUse();
+    this.trackUse();
   }
 
   /** Resumes the peers and restarts the grace: a hidden page may still add a file, or play the next voice message. */
-  noteUse(): void {
+  trackUse(): void {
     clearTimeout(this.#timer);
     if (this.#isSuspended) void this.#options.peers.resume();
     this.#isSuspended = false;

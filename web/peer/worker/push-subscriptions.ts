@@ -6,7 +6,7 @@ import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
-import { ringReachOf } from '../../../shared/push/reach.ts';
+import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import { groupFragment, type NotificationNews, type PushTargetMessage } from '../push-messages.ts';
 
@@ -44,7 +44,7 @@ export class PushSubscriptions implements GroupListener {
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
     const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
     const canBeRung =
-      this.#page.target !== null && ringReachOf(status, this.#hasForwarder) !== 'never';
+      this.#page.target !== null && ringAvailabilityOf(status, this.#hasForwarder) !== 'never';
     return others.length > 0 && !canBeRung;
   }
 

@@ -1,9 +1,9 @@
 /** Fills the invitation page from the URL fragment, which is never sent to a server. */
 import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { preferredColourOf } from '../../../renderer/store/colours.ts';
-import { hasJoined, noteAccepted } from '../../../renderer/store/site-storage.ts';
+import { hasJoined, trackAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
-import { addressScopeOf } from '../../../renderer/text/reach.ts';
+import { addressScopeOf } from '../../../renderer/text/address-scope.ts';
 import { must } from '../../../shared/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
@@ -83,7 +83,7 @@ function offerBrowser(invite: InviteLink): void {
     const name = field.value.trim();
     const isTooLong = new TextEncoder().encode(name).length > NAME_BYTES_MAX;
     if (name !== '' && !isTooLong) {
-      noteAccepted(invite.ticket, name);
+      trackAccepted(invite.ticket, name);
       openChat(invite);
       return;
     }

@@ -4,7 +4,7 @@ import { Alarm } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { type HeardNote, NoteBus } from '../user/note-bus.ts';
+import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { OfferedGroups } from './offered-groups.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
@@ -69,7 +69,7 @@ export class DeviceSync {
         Object.assign(deviceStore.group(group.ref), { fork, notesFrom: from });
         deviceStore.save();
       },
-      hear: ({ group }, note) => this.#onNote(group.ref, note),
+      handle: ({ group }, note) => this.#onNote(group.ref, note),
       log,
     });
   }
@@ -126,7 +126,7 @@ export class DeviceSync {
 
   #onNote(
     ref: GroupRef,
-    { author: key, content: note, seq }: HeardNote<DeviceNote>,
+    { author: key, content: note, seq }: ParsedNote<DeviceNote>,
   ): 'done' | 'later' {
     const { offered, deviceStore, manager, memberships, stateNotes } = this.#deps;
     const membership = memberships.get(ref);
@@ -140,7 +140,7 @@ export class DeviceSync {
     if (note.kind === 'state') stateNotes.identify(membership, key, note);
     // In an untrusted group, notes from a key are applied only once the key is proven to belong to a device known from elsewhere.
     if (!memberships.trust().trusts(key)) return 'later';
-    if (note.kind === 'state') stateNotes.hear(membership, key, note, seq);
+    if (note.kind === 'state') stateNotes.apply(membership, key, note, seq);
     else if (note.kind === 'groups')
       offered.add(note.groups.map((offer) => withProvenance(author.device, offer)));
     else if (note.kind === 'left')

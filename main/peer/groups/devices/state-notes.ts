@@ -97,7 +97,7 @@ export class StateNotes {
   }
 
   /** Applies another device's note; `seq` is null while it is pending. */
-  hear(membership: Membership, key: PeerKey, note: StateNote, seq: Seq | null): void {
+  apply(membership: Membership, key: PeerKey, note: StateNote, seq: Seq | null): void {
     const { devices, self } = this.#deps.deviceStore.state;
     const { id, version = 0 } = note.device;
     const isItsOwn = membership.state.keys[key]?.id === id && id !== self.id;

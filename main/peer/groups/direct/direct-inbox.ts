@@ -8,7 +8,7 @@ import { personOf, selfOf } from '../../../../shared/persons.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
-import { type HeardNote, NoteBus, writeNote } from '../user/note-bus.ts';
+import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
@@ -36,7 +36,7 @@ export class DirectInbox {
         Object.assign(inbox, cursor);
         delete inbox.hasLostAnswers;
       },
-      hear: (via, note) => this.#onNote(via, note),
+      handle: (via, note) => this.#onNote(via, note),
       onNews: onChange,
       log,
     });
@@ -54,7 +54,7 @@ export class DirectInbox {
   }
 
   /** Sends the answers to those of the user's devices that lack them. */
-  async tellOwnDevices({ id, peer, status }: OpenGroupSnapshot): Promise<void> {
+  async notifyOwnDevices({ id, peer, status }: OpenGroupSnapshot): Promise<void> {
     const inbox = this.#store.inboxOf(id);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
@@ -72,7 +72,7 @@ export class DirectInbox {
 
   #onNote(
     via: OpenGroupSnapshot,
-    { author, content: note, sentAt }: HeardNote<DirectNote>,
+    { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
     const { id, status } = via;
     const inbox = this.#store.inboxOf(id);
@@ -100,7 +100,7 @@ export class DirectInbox {
     const isTheirs = finder
       .chatsWith(sender)
       .some((one) => one.id === id && one.state === 'joined');
-    if (isTheirs) chat.group.directChat.notePartnerLeft();
+    if (isTheirs) chat.group.directChat.trackPartnerLeft();
     // The chat's log may not show yet who the other person is.
     return isTheirs || stateOf(chat) === null ? 'done' : 'later';
   }

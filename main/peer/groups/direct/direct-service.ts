@@ -230,7 +230,7 @@ export class DirectService {
     await this.#withdrawAbandoned(finder);
     await this.#dropWithdrawn(finder);
     this.#pushes.notifyInviters(finder);
-    for (const via of finder.groups) await this.#inbox.tellOwnDevices(via);
+    for (const via of finder.groups) await this.#inbox.notifyOwnDevices(via);
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();

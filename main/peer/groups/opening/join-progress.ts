@@ -1,6 +1,6 @@
 /** What the joining screen shows for one attempt: the state of the join request in the mailbox, or what is in the way. */
 import { type JoiningPhase, leadsToWrongHost } from '../../../../shared/ipc/contract.ts';
-import { hasUsableRelay } from '../../../../shared/mailbox/reach.ts';
+import { hasUsableRelay } from '../../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { hasDhtAddress } from '../../addresses.ts';

@@ -98,7 +98,7 @@ export class ReadState implements ReadStateHandlers {
    * Records the user's newest text from another device. Unlike a read mark it is not synced: that device may have been
    * offline, and only it knows which messages it has shown.
    */
-  noteSentElsewhere({ sentAt, seq }: SentElsewhere): void {
+  trackSentElsewhere({ sentAt, seq }: SentElsewhere): void {
     this.#save({ lastSentElsewhere: { sentAt, seq } });
   }
 
@@ -130,7 +130,7 @@ export class ReadState implements ReadStateHandlers {
   rewindTo(after: Seq): void {
     const { lastSentElsewhere, readIn = {}, readTo = null } = this.#stored() ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
-      this.noteSentElsewhere({ ...lastSentElsewhere, seq: after });
+      this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
     if (readTo !== null && readTo > after) this.#save({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,

@@ -99,24 +99,24 @@ export class UnreadTracker {
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
-  noteArrived({ id, isDetached, sentAt }: PendingMessage): void {
+  trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
     if (isDetached === true && sentAt < this.#options.joinedAt()) this.#alreadySeen.add(id);
   }
 
   /** Records that a pending message mentions or replies to the user. */
-  noteMention(id: MessageId): void {
+  trackMention(id: MessageId): void {
     this.#mentions.add(id);
     this.#options.onCounted();
   }
 
   /** Call when a message has its final row, and is no longer pending. */
-  noteFinalized(id: MessageId): void {
+  trackFinalized(id: MessageId): void {
     this.#mentions.delete(id);
     this.#alreadySeen.delete(id);
   }
 
   /** Marks a message as read. For a detached message, that lasts only until it is final. */
-  noteSeen({ id, isDetached }: PendingMessage): void {
+  trackSeen({ id, isDetached }: PendingMessage): void {
     (isDetached === true ? this.#alreadySeen : this.#readPending).add(id);
   }
 

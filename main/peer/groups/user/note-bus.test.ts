@@ -5,7 +5,7 @@ import { NoteBus } from './note-bus.ts';
 import { encodeNote } from './note-format.ts';
 
 /** A group whose entries 1 to 3 are notes that name their seq. */
-function groupWith(hear, cursor = { from: 1, fork: 'id' }) {
+function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const stored = [1, 2, 3].map((seq) => ({ id: `${seq}`, seq, content: encodeNote({ seq }) }));
   const status = { commit: 3, groupId: 'id' };
   const notes = {
@@ -26,9 +26,9 @@ function groupWith(hear, cursor = { from: 1, fork: 'id' }) {
     schema: v.object({ seq: v.number() }),
     cursorOf: () => cursor,
     onRead: (_, read) => Object.assign(cursor, read),
-    hear: (_, { content: { seq } }) => {
+    handle: (_, { content: { seq } }) => {
       heard.push(seq);
-      return hear(seq);
+      return handle(seq);
     },
     log: SILENT,
   });

@@ -18,7 +18,7 @@ export interface NoteCursor {
   readonly fork?: string | undefined;
 }
 
-export interface HeardNote<Content> extends Omit<Note, 'content'> {
+export interface ParsedNote<Content> extends Omit<Note, 'content'> {
   readonly content: Content;
 }
 
@@ -32,7 +32,7 @@ export interface NoteBusOptions<Content> {
     cursor: { readonly from: Seq; readonly fork: string },
   ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
-  readonly hear: (via: OpenGroupSnapshot, note: HeardNote<Content>) => 'done' | 'later';
+  readonly handle: (via: OpenGroupSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
   readonly log: Logger;
@@ -85,11 +85,11 @@ export class NoteBus<Content> {
     if (peer.notes.isClosed || this.#subscriptions.get(group.ref) !== subscription) return;
     const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
     onRead(via, { from: Math.min(next, ...held), fork });
-    const hear = (note: Note): void => {
+    const handle = (note: Note): void => {
       this.#deliver(via, note);
       onNews?.();
     };
-    subscription.stop = peer.notes.subscribe(channel, hear, { from: next });
+    subscription.stop = peer.notes.subscribe(channel, handle, { from: next });
   }
 
   #firstUnread(via: OpenGroupSnapshot): Seq {
@@ -99,18 +99,18 @@ export class NoteBus<Content> {
 
   #deliver({ group }: OpenGroupSnapshot, note: Note): void {
     const held = this.#subscriptions.get(group.ref)?.held;
-    if (this.#hear(openSnapshotOf(group), note) === 'done') held?.delete(note.id);
+    if (this.#handle(openSnapshotOf(group), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);
   }
 
   /** A note that causes an error must not hide those after it. */
-  #hear(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
-    const { channel, hear, log, schema } = this.#options;
+  #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
+    const { channel, handle, log, schema } = this.#options;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';
     try {
-      return via === null ? 'later' : hear(via, { ...note, content });
+      return via === null ? 'later' : handle(via, { ...note, content });
     } catch (error) {
       log.warn('note-not-handled', { channel, why: String(error) });
       return 'done';

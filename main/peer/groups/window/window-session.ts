@@ -200,7 +200,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
     const group = this.#options.manager.get(ref);
-    if (group !== null) await this.#options.user.leavePermanently(group);
+    if (group !== null) await this.#options.user.announceAndLeave(group);
     return null;
   }
 

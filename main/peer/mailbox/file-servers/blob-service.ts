@@ -172,13 +172,13 @@ export class BlobService implements FileMailer {
     if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
       device.wantedAt = wallNow();
     Object.assign(device, { isAble: letter.blobs !== undefined, wants });
-    this.#noteHeld(letter.sender.key, has);
+    this.#trackHeld(letter.sender.key, has);
   }
 
   onHolder(digest: string, device: PeerKey): void {
     if (this.#deps.roster.fileServers.length === 0) return;
     const sent = this.#files?.local.index.sentWith(digest) ?? [];
-    this.#noteHeld(
+    this.#trackHeld(
       device,
       sent.map(({ message }) => shortIdOf(message)),
     );
@@ -186,7 +186,7 @@ export class BlobService implements FileMailer {
   }
 
   /** A file counts as received even if its reader has removed the local copy since. */
-  #noteHeld(key: PeerKey, ids: readonly number[]): void {
+  #trackHeld(key: PeerKey, ids: readonly number[]): void {
     const device = deviceIn(this.#deps.state.data.blobs, key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
     this.#deps.state.changed();

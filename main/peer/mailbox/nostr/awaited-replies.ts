@@ -20,7 +20,7 @@ export class AwaitedReplies {
   wait(key: string, timeoutMs?: number): Promise<Reply | null> {
     if (this.#isClosed) return Promise.resolve(null);
     if (this.#waiting.size === 0) {
-      this.noteHeard();
+      this.trackHeard();
       this.#watch();
     }
     return new Promise((resolve) => {
@@ -44,7 +44,7 @@ export class AwaitedReplies {
     return settle !== undefined;
   }
 
-  noteHeard(): void {
+  trackHeard(): void {
     this.#silentSince = monotonicNow();
   }
 

@@ -185,7 +185,7 @@ export class RelayReader {
     for (const subscriber of wanting) {
       if (!this.#subscribers.has(subscriber)) continue;
       if (item !== null) subscriber.deliver(item);
-      if (event.kind === STORED_KIND) subscriber.noteServed(this.#connection.url, event.id);
+      if (event.kind === STORED_KIND) subscriber.trackServed(this.#connection.url, event.id);
     }
   }
 }

@@ -254,7 +254,7 @@ export class RelaySession {
 
   #handle(reply: Reply): void {
     this.#heardAt = monotonicNow();
-    this.#replies.noteHeard();
+    this.#replies.trackHeard();
     clearTimeout(this.#testDeadline);
     this.#testDeadline = undefined;
     this.#hasAnswered ||= reply.kind !== 'auth' && reply.kind !== 'notice';

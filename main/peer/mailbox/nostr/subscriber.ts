@@ -50,7 +50,7 @@ export class Subscriber {
   }
 
   /** A further copy is not verified, so only its id is taken from it. */
-  noteServed(relay: string, id: string): void {
+  trackServed(relay: string, id: string): void {
     const event = this.#seen.get(id);
     if (event !== undefined) this.listener.served(relay, event);
   }

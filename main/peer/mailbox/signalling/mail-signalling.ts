@@ -36,7 +36,7 @@ export class MailSignalling implements Signalling {
   }
 
   /** A member has written, so a computer may be online, or a file may be waiting. */
-  noteActivity(): void {
+  trackActivity(): void {
     this.#demand++;
   }
 

@@ -17,7 +17,7 @@ const RETAINED_MAX = 256;
 
 export interface DeviceDeletionsDeps {
   readonly detached: Pick<DetachedMessages, 'eraseWith'>;
-  readonly files: Pick<FileSharing, 'noteDeleted'>;
+  readonly files: Pick<FileSharing, 'trackDeleted'>;
   readonly group: GroupState;
   readonly history: Pick<History, 'isErased'>;
   readonly store: Pick<LogStore, 'erase'>;
@@ -84,6 +84,6 @@ export class DeviceDeletions {
     const { detached, files, store } = this.#deps;
     store.erase(deletion);
     detached.eraseWith(target, deletion);
-    files.noteDeleted(target, devices);
+    files.trackDeleted(target, devices);
   }
 }

@@ -74,14 +74,14 @@ test('requests are queued until the outbox opens, then submitted in order, and l
 test('each caller gets its own correlation id back once, and no event for other messages', () => {
   open();
   add('a');
-  expect(own.unaccepted).toBe(1);
+  expect(own.unacceptedCount).toBe(1);
   told.length = 0;
   store('of an earlier process');
   store('a');
   store('a');
   own.refuse('a', closing);
   expect(told).toEqual([`accepted a of ${keyOf(7)}, null, for a`]);
-  expect(own.unaccepted).toBe(0);
+  expect(own.unacceptedCount).toBe(0);
 });
 
 describe('a caller that awaits the outcome', () => {
@@ -126,7 +126,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   joiner.open(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);
-  expect([own.unaccepted, joiner.unaccepted]).toEqual([1, 0]);
+  expect([own.unacceptedCount, joiner.unacceptedCount]).toEqual([1, 0]);
 });
 
 test.each([

@@ -51,7 +51,7 @@ export class Outbox {
   }
 
   /** Requests that are not durable yet. */
-  get unaccepted(): number {
+  get unacceptedCount(): number {
     return this.#submitted.size + this.#queue.length;
   }
 
@@ -137,14 +137,14 @@ export class Outbox {
 
   /** Resolves once every request is durable or refused. */
   async drained(): Promise<void> {
-    if (this.unaccepted === 0) return;
+    if (this.unacceptedCount === 0) return;
     await new Promise<void>((resolve) => {
       this.#onDrained.push(resolve);
     });
   }
 
   #notifyIfDrained(): void {
-    if (this.unaccepted > 0) return;
+    if (this.unacceptedCount > 0) return;
     for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 

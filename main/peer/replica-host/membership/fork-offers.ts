@@ -30,7 +30,7 @@ export class ForkOffers {
     this.#disconnectedAt.set(key, monotonicNow());
   }
 
-  noteQuorum(established: boolean): void {
+  trackQuorum(established: boolean): void {
     if (established) this.#withoutQuorumSince = null;
     else this.#withoutQuorumSince ??= monotonicNow();
   }

@@ -235,7 +235,7 @@ export class GroupState {
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => this.refusalFor(peer) !== null,
       writeRecord: (type, content) => outbox.sendSilently(type, content),
-      onRefused: (admission, name) => this.turnedAway.note(admission, name),
+      onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
   }
 
@@ -280,7 +280,7 @@ export class GroupState {
   /** Authorises an authenticated peer; null accepts the connection. */
   authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
     const { features = 0, peer } = remote;
-    this.#noteOutdated(peer.key, features);
+    this.#trackOutdated(peer.key, features);
     const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
     if (ban !== null) return Promise.resolve(this.#admission?.refusalIfRemoved(peer.key) ?? ban);
     return (
@@ -292,7 +292,7 @@ export class GroupState {
    * Remembers a joining peer whose app is too old. It is refused only after this peer has authenticated itself, since it
    * would not show the reason of an unauthenticated refusal.
    */
-  #noteOutdated(key: PeerKey, features: number): void {
+  #trackOutdated(key: PeerKey, features: number): void {
     const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
     if (!isOld || this.#admission?.needsDevices !== true) {
       this.#outdated.delete(key);

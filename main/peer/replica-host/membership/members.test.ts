@@ -12,7 +12,7 @@ function membersWith(expectPeers: (ids: readonly number[]) => void): Members {
 
 test('a peer expects the peers that a connected member reports as reachable', () => {
   const expected = vi.fn<(ids: readonly number[]) => void>();
-  membersWith(expected).noteReachable(2, [3, 4]);
+  membersWith(expected).trackReachable(2, [3, 4]);
   expect(expected).toHaveBeenLastCalledWith([3, 4]);
 });
 
@@ -20,7 +20,7 @@ test('a peer expects the voters for as long as it has no quorum', () => {
   const expected = vi.fn<(ids: readonly number[]) => void>();
   const members = membersWith(expected);
   for (const established of [false, true]) {
-    members.noteQuorum({ established, lists: [[1, 2, 3]] });
+    members.trackQuorum({ established, lists: [[1, 2, 3]] });
     members.expectVoters();
   }
   expect(expected.mock.calls).toEqual([[[1, 2, 3]], [[]]]);

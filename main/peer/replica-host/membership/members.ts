@@ -161,7 +161,7 @@ export class Members {
   }
 
   /** Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. */
-  noteReachable(via: PeerId, ids: readonly PeerId[]): void {
+  trackReachable(via: PeerId, ids: readonly PeerId[]): void {
     this.#reachableVia.set(via, ids);
     this.#deps.network.connections?.resetBackoff(ids);
   }
@@ -233,7 +233,7 @@ export class Members {
     const { admission, mutableRoster: roster } = this.#deps.group;
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
-      return this.#profile.noteVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
+      return this.#profile.trackVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
     if (roster !== undefined && this.#topics.applyCommitted(entry, roster)) return 'profile';
@@ -264,7 +264,7 @@ export class Members {
     return roster?.applyPending(message) === true || isRenamed;
   }
 
-  noteQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
+  trackQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
     this.#neededVoters = established ? [] : lists.flat();
   }
 

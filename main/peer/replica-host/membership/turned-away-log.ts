@@ -33,7 +33,7 @@ export class TurnedAwayLog {
   }
 
   /** Call it for every refused admission; `name` must be authenticated by the key `admission.who`. */
-  note(admission: Admission, name: string): void {
+  track(admission: Admission, name: string): void {
     const roster = this.#deps.roster();
     if (roster === undefined || !this.#isOwnInvitation(roster, admission)) return;
     const why = roster.termsProblemWith(admission, wallNow());

@@ -84,13 +84,13 @@ test('feeds a chain to the replica once its predecessor is there and no catch-up
   const { detached, fed, file, status } = open();
   detached.add([d, b, a]);
   status.progress = { at: 1, target: 9 };
-  detached.noteArrival(GAP);
+  detached.trackArrival(GAP);
   detached.attach();
   expect(fed).toEqual([]);
   status.progress = null;
   detached.attach();
   expect(fed).toEqual([[a.id, b.id]]);
-  for (const { id } of [a, b, d]) detached.noteArrival(id);
+  for (const { id } of [a, b, d]) detached.trackArrival(id);
   detached.attach();
   await detached.flush();
   expect([fed.length, detached.all(), existsSync(file)]).toEqual([1, [], false]);
@@ -112,7 +112,7 @@ test('a message that becomes final during the lookup is not added', async () => 
   const text = say(newAuthor(), 'a');
   const { added, detached } = open();
   const adding = detached.addUnlessLogged([text]);
-  detached.noteArrival(text.id);
+  detached.trackArrival(text.id);
   await adding;
   expect(added).toEqual([]);
 });

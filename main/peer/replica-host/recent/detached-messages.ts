@@ -77,7 +77,7 @@ export class DetachedMessages {
     const ids = new Set(stored.flatMap(({ after, id }) => (after === null ? id : [after, id])));
     const logged = await this.#deps.store.findIds([...ids]);
     for (const message of stored) if (!this.has(message.id)) this.#keep(message);
-    for (const id of [...logged, ...pending.map((message) => message.id)]) this.noteArrival(id);
+    for (const id of [...logged, ...pending.map((message) => message.id)]) this.trackArrival(id);
     return this.all();
   }
 
@@ -124,7 +124,7 @@ export class DetachedMessages {
   }
 
   /** Call with the id of every message that becomes pending or final. */
-  noteArrival(id: MessageId): void {
+  trackArrival(id: MessageId): void {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;
     this.#drop(id);

@@ -64,9 +64,9 @@ describe('the limits of the exchange', () => {
       connect(),
       connect({ features: OWN_FEATURES & ~(1 << FEATURE.recent) }),
     ];
-    newer.exchange.noteCommit(2, 10 + LAG_THRESHOLD);
+    newer.exchange.trackCommit(2, 10 + LAG_THRESHOLD);
     expect(newer.sent).toEqual([]);
-    for (const { exchange } of [newer, older, newer]) exchange.noteCommit(2, 9_000);
+    for (const { exchange } of [newer, older, newer]) exchange.trackCommit(2, 9_000);
     expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);
   });
 
@@ -75,14 +75,14 @@ describe('the limits of the exchange', () => {
     onTestFinished(() => void vi.useRealTimers());
     const { exchange } = connect();
     expect(exchange.headStart()).toBeNull();
-    exchange.noteCommit(2, 9_000);
+    exchange.trackCommit(2, 9_000);
     const ended = vi.fn();
     void exchange.headStart().then(ended);
     await vi.advanceTimersByTimeAsync(2_000);
     expect(ended).not.toHaveBeenCalled();
     await vi.advanceTimersByTimeAsync(1_000);
     expect(ended).toHaveBeenCalled();
-    exchange.noteCommit(2, 19_000);
+    exchange.trackCommit(2, 19_000);
     expect(exchange.headStart()).toBeNull();
   });
 
@@ -96,7 +96,7 @@ describe('the limits of the exchange', () => {
   test('an unsolicited reply is ignored, and a damaged one ends the connection', () => {
     const { addUnlessLogged, exchange, take } = connect({ isIntact: false });
     expect(take(REPLY)).toBe(true);
-    exchange.noteCommit(2, 9_000);
+    exchange.trackCommit(2, 9_000);
     expect([take(REPLY), exchange.handleFrame(2, new Uint8Array([7]))]).toEqual([false, false]);
     expect(addUnlessLogged).not.toHaveBeenCalled();
   });

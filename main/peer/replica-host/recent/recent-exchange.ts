@@ -69,7 +69,7 @@ export class RecentExchange {
   }
 
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
-  noteCommit(from: PeerId, theirs: Seq): void {
+  trackCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
     const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];
     this.#lagLimit = commit + LAG_THRESHOLD;

@@ -39,7 +39,7 @@ export class ClockMonitor {
   }
 
   receiveTime(from: PeerKey, at: number): void {
-    this.#warn(this.#skew.note(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
+    this.#warn(this.#skew.addSample(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
   }
 
   disconnected(key: PeerKey): void {

@@ -32,7 +32,7 @@ export class ClockSkew {
    * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
    * once, until the clocks agree again.
    */
-  note(who: PeerKey, theirs: number, localWallMs: number, isTrusted = true): number | null {
+  addSample(who: PeerKey, theirs: number, localWallMs: number, isTrusted = true): number | null {
     const ahead = theirs - localWallMs;
     this.#ahead.set(who, ahead);
     if (!isTrusted) {
@@ -51,7 +51,7 @@ export class ClockSkew {
   /** Starts counting the offsets of peers that have become voters. Returns the same as `note`. */
   count(wasNeverVoter: (who: PeerKey) => boolean): number | null {
     const members = [...this.#newcomers].filter((who) => !wasNeverVoter(who));
-    const behind = members.map((who) => this.note(who, this.#ahead.get(who) ?? 0, 0));
+    const behind = members.map((who) => this.addSample(who, this.#ahead.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }
 

@@ -109,7 +109,7 @@ export class FileTree {
   }
 
   /** Updates the node in memory only. Storing it would cost a transaction for each chunk of a file. */
-  noteWrite(node: FileNode): void {
+  trackWrite(node: FileNode): void {
     node.writes += 1;
     node.modifiedAt = Date.now();
   }

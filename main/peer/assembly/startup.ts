@@ -35,7 +35,7 @@ import {
   type PeerOptions,
 } from '../replica-host/peer-options.ts';
 import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CommitDispatcher } from './commit-dispatcher.ts';
+import type { ReadyDispatcher } from './ready-dispatcher.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import type { PeerNetwork } from '../replica-host/runtime/network.ts';
@@ -54,7 +54,7 @@ export interface StartupDeps {
   readonly checked: CheckedOptions;
   readonly core: CoreRunner;
   readonly detached: Pick<DetachedMessages, 'all'>;
-  readonly dispatcher: Pick<CommitDispatcher, 'replay'>;
+  readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
   readonly files: Pick<FileSharing, 'load'>;
   readonly greetings: Pick<Greetings, 'stored' | 'submit'>;
   readonly group: GroupState;

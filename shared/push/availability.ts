@@ -1,13 +1,13 @@
 /** Computes when a group's messages can trigger a push notification on a browser peer whose tab is closed. Pure. */
 import { isAdmittedMember, isCurrentMember, type PeerStatus } from '../model.ts';
 
-export type RingReach = 'always' | 'while-computer-on' | 'never';
+export type RingAvailability = 'always' | 'while-computer-on' | 'never';
 
 /** `status` is the browser peer's own. It is null during a join by mail: the members are unknown then, and may include a computer. */
-export function ringReachOf(
+export function ringAvailabilityOf(
   status: Pick<PeerStatus, 'mailbox' | 'members' | 'key'> | null,
   hasForwarder: boolean,
-): RingReach {
+): RingAvailability {
   const isJoining = status === null || status.mailbox?.state === 'joining';
   if (!isJoining && status.mailbox?.state !== 'on') return 'never';
   if (hasForwarder) return 'always';

@@ -23,7 +23,7 @@ import { fatalError } from '../replica-host/runtime/refusals.ts';
 import type { Shutdown } from './shutdown.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
-export interface CommitDispatcherDeps {
+export interface ReadyDispatcherDeps {
   readonly access: AccessEnforcer;
   readonly additions: OwnAdditions;
   readonly clocks: ClockMonitor;
@@ -47,10 +47,10 @@ export interface CommitDispatcherDeps {
 
 type Source = 'live' | 'replay';
 
-export class CommitDispatcher {
-  readonly #deps: CommitDispatcherDeps;
+export class ReadyDispatcher {
+  readonly #deps: ReadyDispatcherDeps;
 
-  constructor(deps: CommitDispatcherDeps) {
+  constructor(deps: ReadyDispatcherDeps) {
     this.#deps = deps;
   }
 
@@ -66,8 +66,8 @@ export class CommitDispatcher {
     if (status.isDirty) this.#deps.directory.refresh();
     access.disconnectImpostors();
     if (changed !== null) {
-      members.noteQuorum(changed);
-      forkOffers.noteQuorum(changed.established);
+      members.trackQuorum(changed);
+      forkOffers.trackQuorum(changed.established);
     }
     members.expectVoters();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
@@ -84,7 +84,7 @@ export class CommitDispatcher {
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     this.#applyMessage(entry, entry, source);
-    detached.noteArrival(entry.id);
+    detached.trackArrival(entry.id);
     recentSource.applyCommitted(entry);
     additions.apply(entry);
   }
@@ -175,7 +175,7 @@ export class CommitDispatcher {
       case 'provisional':
       case 'mailed': {
         this.#applyPending(event.message, 'live');
-        detached.noteArrival(event.message.id);
+        detached.trackArrival(event.message.id);
         additions.apply(event.message);
         const provisionalSeq = event.kind === 'mailed' ? null : event.n;
         const message = history.describe(event.message, provisionalSeq);

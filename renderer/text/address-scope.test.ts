@@ -1,6 +1,6 @@
 /** Tests that an invite is never reported to work from where it cannot. */
 import { expect, test } from 'vitest';
-import { isReachableFromInternet, addressScopeOf } from './reach.ts';
+import { isReachableFromInternet, addressScopeOf } from './address-scope.ts';
 
 test.each([
   ['computer', ['1:127.0.0.1:6001', 'localhost:6001', '2:[::1]:6001']],

@@ -1,6 +1,6 @@
 /** When a group can ring a closed page. */
 import { expect, test } from 'vitest';
-import { ringReachOf } from './reach.ts';
+import { ringAvailabilityOf } from './availability.ts';
 
 test.each([
   ['on', {}, 'always', 'while-computer-on'],
@@ -13,5 +13,5 @@ test.each([
 ])('mailbox %s, other member %o: %s with a forwarder, else %s', (state, other, ...expected) => {
   const members = [{ key: 'self' }, { key: 'other', ...other }];
   const status = { key: 'self', members, mailbox: state && { state } } as never;
-  expect([ringReachOf(status, true), ringReachOf(status, false)]).toEqual(expected);
+  expect([ringAvailabilityOf(status, true), ringAvailabilityOf(status, false)]).toEqual(expected);
 });
