@@ -99,7 +99,7 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
  * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
  * names, and until then most likely to the one seen last.
  */
-export function holderOf({ members }: PeerStatus, id: PeerId): MemberEntry | undefined {
+export function memberWithId({ members }: PeerStatus, id: PeerId): MemberEntry | undefined {
   const holders = members.filter((member) => member.id === id);
   return holders.find(({ voter }) => voter) ?? holders.at(-1);
 }

@@ -14,14 +14,14 @@ import {
   type Seq,
 } from '../../shared/model.ts';
 import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
-import { devicesOf, holderOf, personOf, personsOf, selfOf } from '../../shared/persons.ts';
+import { devicesOf, memberWithId, personOf, personsOf, selfOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 
-/** Maximum number of alternatives named when any one member is enough. */
+/** Most offline members that are listed by name, as in “Ben or Cleo”. */
 const AWAITED_MAX = 2;
 
 /**
@@ -29,7 +29,7 @@ const AWAITED_MAX = 2;
  * unknown member is “Peer 3”. In other groups an unknown member is “Somebody new”.
  */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
-  const member = status === null ? undefined : holderOf(status, id);
+  const member = status === null ? undefined : memberWithId(status, id);
   if (status !== null && member !== undefined) {
     const needsId = hasTypedIds(status) && namesakesIn(status.members).has(selfOf(member));
     return needsId ? withId(status, id) : authorName(status, member.key);
@@ -67,7 +67,7 @@ export function shownColourOf({ app, status }: ChatState, who: PersonKey): numbe
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
 export function withId(status: PeerStatus, id: PeerId): string {
-  const name = sanitizeLine(holderOf(status, id)?.name ?? '');
+  const name = sanitizeLine(memberWithId(status, id)?.name ?? '');
   return name === '' || name === defaultNameOf(id) ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
 
@@ -336,7 +336,7 @@ function leaderOf(status: PeerStatus): PeerKey | null {
   if (leader === null) return null;
   if (leader === id) return key;
   const heard = peers.find((peer) => peer.id === leader && peer.connected);
-  return heard?.key ?? holderOf(status, leader)?.key ?? null;
+  return heard?.key ?? memberWithId(status, leader)?.key ?? null;
 }
 
 /** Whether this is a browser without a connection to any member. */

@@ -26,7 +26,7 @@ export interface Capabilities {
   readonly fetchesLinkPreviews: boolean;
   /** The inspector and the lab. */
   readonly inspects: boolean;
-  /** The settings for spelling and text size. A browser has its own. */
+  /** Whether the app offers spell-check and zoom settings. False in a browser, which has its own. */
   readonly setsSpellingAndZoom: boolean;
   /** System notifications, and their settings. */
   readonly notifies: boolean;

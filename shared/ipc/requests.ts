@@ -339,7 +339,7 @@ export const MEMBERSHIP_REQUESTS = {
    */
   removeMember: inGroup({ who: key, endsInvites: v.optional(v.boolean()) }, outcome<MessageId>),
   /** Grants or revokes the admin role. Admins only. */
-  appoint: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
+  setAdmin: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
   /** Allows or forbids browser members (learners). Admins only. */
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };

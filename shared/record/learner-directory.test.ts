@@ -67,12 +67,12 @@ test('the admitter does not overrule the member', () => {
 test('the first final record binds an id, until that learner takes another', () => {
   const learners = directory();
   learners.applyPending(says(NOOR, NOOR, { id: 7 }));
-  expect(learners.holderOf(7)).toBeNull();
+  expect(learners.memberWithId(7)).toBeNull();
   learners.applyCommitted(says(MIA, MIA, { id: 7 }));
   learners.applyCommitted(says(NOOR, NOOR, { id: 7 }));
-  expect(learners.holderOf(7)).toBe(keyOf(MIA));
+  expect(learners.memberWithId(7)).toBe(keyOf(MIA));
   learners.applyCommitted(says(MIA, MIA, { id: 8 }));
-  expect([learners.holderOf(7), learners.holderOf(8)]).toEqual([null, keyOf(MIA)]);
+  expect([learners.memberWithId(7), learners.memberWithId(8)]).toEqual([null, keyOf(MIA)]);
 });
 
 test('only an admin forbids learners, with or without a quorum', () => {

@@ -74,7 +74,8 @@ export class LearnerDirectory {
     const learners = new Map<PeerKey, Learner>();
     for (const key of new Set([...this.#final.keys(), ...this.#pendingKeys()])) {
       const member = this.memberOf(key);
-      if (member !== null) learners.set(key, { member, isFinal: this.holderOf(member.id) === key });
+      if (member !== null)
+        learners.set(key, { member, isFinal: this.memberWithId(member.id) === key });
     }
     return learners;
   }
@@ -104,7 +105,7 @@ export class LearnerDirectory {
   }
 
   /** The learner to which a final record has bound this id; null if there is none. */
-  holderOf(id: PeerId): PeerKey | null {
+  memberWithId(id: PeerId): PeerKey | null {
     return this.#ids.get(id) ?? null;
   }
 

@@ -107,9 +107,9 @@ export class TraceTimeline implements DiagramData {
     this.#narrator.apply(event, before);
     const isSeen = 'frame' in event && this.frame(event.frame)?.isQuiet === false;
     const isStop = this.#narrator.changes > changesBefore || (isSeen && event.kind !== 'sent');
-    if (isStop) note(this.stops, event.at);
-    if (isStop || isSeen) note(this.moments, event.at);
-    if (isStop || 'frame' in event) note(this.beats, event.at);
+    if (isStop) appendDistinct(this.stops, event.at);
+    if (isStop || isSeen) appendDistinct(this.moments, event.at);
+    if (isStop || 'frame' in event) appendDistinct(this.beats, event.at);
   };
 
   lane(id: PeerId): Lane | undefined {
@@ -224,7 +224,7 @@ export function isEpochOpener(content: FrameContent): boolean {
   );
 }
 
-function note(times: readonly number[], at: number): void {
+function appendDistinct(times: readonly number[], at: number): void {
   if (times.at(-1) !== at) (times as number[]).push(at);
 }
 

@@ -71,7 +71,7 @@ export function contentAfterChanges(
     if (change.kind === 'reaction') react(reactions, change);
     else if (change.kind === 'hiding')
       hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
-    else current = changed(current, author, change);
+    else current = applyAuthorChange(current, author, change);
   }
   if (current.kind !== 'text') return current;
   if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
@@ -112,7 +112,7 @@ function topicAfter(
   return current === null ? {} : { topic: current };
 }
 
-function changed(
+function applyAuthorChange(
   content: MessageRowContent,
   author: PersonKey,
   change: Extract<

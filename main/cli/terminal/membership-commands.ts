@@ -116,5 +116,5 @@ async function changeMember(peer: Peer, asked: string, command: string): Promise
   }
   const isAdmin = command === '/admin';
   const words = isAdmin ? `${name} is an admin now` : `${name} is no admin any more`;
-  return report(peer.membership.appoint({ who, isAdmin }), words);
+  return report(peer.membership.setAdmin({ who, isAdmin }), words);
 }

@@ -54,7 +54,7 @@ export interface PeerInputs {
   readonly options: PeerOptions;
   readonly checked: CheckedOptions;
   readonly metadata: FolderMetadata;
-  /** Open; the peer closes it. */
+  /** Must be open. The peer takes ownership, and closes it. */
   readonly store: LogStore;
   readonly onEvent: (event: PeerEvent) => void;
 }

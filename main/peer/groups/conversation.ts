@@ -121,7 +121,7 @@ export class Conversation {
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
-  #onRead: () => void = () => undefined;
+  #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
   constructor(options: ConversationOptions) {
@@ -156,7 +156,7 @@ export class Conversation {
     this.#erase(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
-        this.#onRead = resolve;
+        this.#onProjected = resolve;
       });
     }
     await this.unread.recount();
@@ -299,7 +299,7 @@ export class Conversation {
   close(): Promise<void> {
     this.unread.close();
     this.#closing ??= this.#view.close();
-    this.#onRead();
+    this.#onProjected();
     return this.#closing;
   }
 
@@ -379,7 +379,7 @@ export class Conversation {
     this.#options.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of listNotices) this.#options.onListNotice(notice);
     this.unread.recountSoon();
-    this.#onRead();
+    this.#onProjected();
   }
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */

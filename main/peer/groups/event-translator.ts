@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
 import type { PeerEvent, PeerKey, PeerStatus, PendingMessage } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
-import { holderOf, selfOf } from '../../../shared/persons.ts';
+import { memberWithId, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
@@ -114,7 +114,7 @@ export class EventTranslator {
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (held.seq !== undefined && !status.established) return;
-    const leader = holderOf(status, status.leader);
+    const leader = memberWithId(status, status.leader);
     if (leader) this.#group.presences.trackHeld(leader.key, held);
   }
 

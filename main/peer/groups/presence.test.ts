@@ -23,12 +23,12 @@ test('continuous typing and reading are throttled, and the last frame has the fi
     remember: () => undefined,
   });
   for (let time = 0; time < 6_000; time += 100) {
-    presences.onTyping(false);
+    presences.setTyping(true);
     readTo += 1;
     presences.read();
     vi.advanceTimersByTime(100);
   }
-  presences.onTyping(true);
+  presences.setTyping(false);
   vi.advanceTimersByTime(1_000);
   const writing = shown.filter(({ kind }) => kind === 'typing');
   expect(writing.map((one) => one.kind === 'typing' && one.isTyping)).toEqual([true, true, false]);

@@ -220,13 +220,13 @@ export class PresenceTracker {
   }
 
   /** Call when the user types or empties the composer. */
-  onTyping(isEmpty: boolean): void {
+  setTyping(isTyping: boolean): void {
     const now = performance.now();
     const sentAt = this.#typingSentAt;
-    if (isEmpty ? sentAt === null : sentAt !== null && now - sentAt < TYPING_REFRESH_MS) return;
-    this.#typingSentAt = isEmpty ? null : now;
+    if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
+    this.#typingSentAt = isTyping ? now : null;
     if (this.#options.settings().showWriting) {
-      this.#options.show({ kind: 'typing', isTyping: !isEmpty });
+      this.#options.show({ kind: 'typing', isTyping });
     }
   }
 

@@ -16,7 +16,7 @@ import {
   ERASED_ROW,
   idBytes,
   keyBytes,
-  recordOf,
+  storedRowOf,
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
@@ -90,7 +90,7 @@ export class RowWriter {
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
     const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
-    const [place, seq, id, kind, , signedAt, body, , more, topic] = recordOf(
+    const [place, seq, id, kind, , signedAt, body, , more, topic] = storedRowOf(
       row,
       entry,
       sentAt,

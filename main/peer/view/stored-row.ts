@@ -91,7 +91,12 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
 ]);
 
 /** The columns of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
-export function recordOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number): StoredRow {
+export function storedRowOf(
+  row: Row,
+  entry: Entry,
+  writtenAt: number,
+  arrivedAt?: number,
+): StoredRow {
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
   const signed = [KINDS.indexOf(row.kind), keyBytes(row.author), entry.sentAt] as const;

@@ -29,7 +29,7 @@ import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { GroupTeaser } from './group-teaser.tsx';
-import { NoteToSend } from './note-to-send.tsx';
+import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
@@ -136,7 +136,9 @@ function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
             {t.mailbox.explained} {comeBack}
           </p>
           <Until until={phase.invited?.until ?? 0} />
-          {phase.mail === 'posted' && <NoteToSend by={by} label={tell(by)} text={toSend(group)} />}
+          {phase.mail === 'posted' && (
+            <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
+          )}
           <div className="dialog-actions">
             <DiagnosticsButton />
             <CancelButton className="button" />
@@ -266,7 +268,7 @@ function NeedsNewInvite(props: typeof t.mailbox.joining.ended & { readonly by: s
       <Head sign={<DoorClosed size={24} />} title={title}>
         {body(by)}
       </Head>
-      <NoteToSend by={by} label={ask} text={toSend} />
+      <ShareTextButton recipientName={by} label={ask} text={toSend} />
     </>
   );
 }
@@ -328,5 +330,5 @@ function Reminder({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isNear = addressScopeOf([phase.target]) === 'network' && phase.invited !== undefined;
   const text = t.joining.toSend(sanitizeLine(phase.invited?.to ?? ''), isNear);
-  return <NoteToSend by={by} label={t.joining.copyNote(by)} text={text} />;
+  return <ShareTextButton recipientName={by} label={t.joining.copyNote(by)} text={text} />;
 }

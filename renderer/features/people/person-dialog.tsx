@@ -20,7 +20,7 @@ import { RemovalDialog } from './removal-dialog.tsx';
 
 export function PersonDialog(props: { readonly who: PersonKey; readonly onClose: () => void }) {
   const { onClose, who } = props;
-  const { appoint, openDialog } = useActions();
+  const { setAdmin, openDialog } = useActions();
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const [isRemoving, setRemoving] = useState(false);
@@ -31,7 +31,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const name = authorName(status, who);
 
   async function change(isAdmin: boolean): Promise<void> {
-    const changed = await appoint({ who, isAdmin });
+    const changed = await setAdmin({ who, isAdmin });
     setProblem(changed.ok ? null : changed.error.message);
   }
 

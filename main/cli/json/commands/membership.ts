@@ -64,7 +64,7 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),
       ({ member, on }, { peer, correlationId }) =>
-        peer.membership.appoint({ who: member, isAdmin: on }, correlationId),
+        peer.membership.setAdmin({ who: member, isAdmin: on }, correlationId),
     ),
   };
 }

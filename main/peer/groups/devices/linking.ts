@@ -82,7 +82,7 @@ export class Linking {
     await this.#offer?.confirm(number);
   }
 
-  /** Makes a link to each group for a device of the same kind: see copied-links.ts. */
+  /** Creates one device link per group, to be pasted into the Home Screen app: see copied-links.ts. */
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, memberships, sync } = this.#deps;
     const linkTo = async (membership: Membership | null): Promise<string | null> =>

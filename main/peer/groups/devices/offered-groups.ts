@@ -128,7 +128,7 @@ export class OfferedGroups {
     const { group, own, peer } = earlier;
     await revokeIssued(earlier, () => true);
     if (own.some(({ admin }) => admin === true))
-      await peer.membership.appoint({ who: person, isAdmin: true });
+      await peer.membership.setAdmin({ who: person, isAdmin: true });
     await this.#deps.manager.leavePermanently(group);
   }
 }

@@ -12,10 +12,10 @@ export class ComposerDraft {
   readonly #drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;
-  readonly #leaving: string[] = [];
+  readonly #inFlight: string[] = [];
   /** Refused texts that the composer does not show yet, in order. */
-  #returned: readonly string[] = [];
-  #words: string;
+  #refused: readonly string[] = [];
+  #text: string;
 
   constructor(
     drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>,
@@ -25,24 +25,24 @@ export class ComposerDraft {
     this.#drafts = drafts;
     this.#group = group;
     this.#topic = topic;
-    this.#words = drafts.draft(group, topic);
+    this.#text = drafts.draft(group, topic);
   }
 
   /** The text that the composer should show. */
   text(): string {
-    return joined([...this.#returned, this.#words]);
+    return joinLines([...this.#refused, this.#text]);
   }
 
   /** Records the composer's current text. */
-  setText(words: string): void {
-    this.#returned = [];
-    this.#words = words;
+  setText(text: string): void {
+    this.#refused = [];
+    this.#text = text;
     this.#save();
   }
 
   /** Returns an unsent text to the composer, above its current text. */
   restoreUnsent(text: string): void {
-    this.#returned = [...this.#returned, text];
+    this.#refused = [...this.#refused, text];
     this.#save();
   }
 
@@ -51,21 +51,21 @@ export class ComposerDraft {
     outcome: Promise<Outcome>,
     text: string,
   ): Promise<Outcome> {
-    this.#leaving.push(text);
+    this.#inFlight.push(text);
     this.#save();
     const known = await outcome;
-    this.#leaving.splice(this.#leaving.indexOf(text), 1);
-    if (!known.ok) this.#returned = [...this.#returned, text];
+    this.#inFlight.splice(this.#inFlight.indexOf(text), 1);
+    if (!known.ok) this.#refused = [...this.#refused, text];
     this.#save();
     return known;
   }
 
   #save(): void {
-    this.#drafts.saveDraft(this.#group, joined([...this.#leaving, this.text()]), this.#topic);
+    this.#drafts.saveDraft(this.#group, joinLines([...this.#inFlight, this.text()]), this.#topic);
   }
 }
 
 /** Joins the non-empty texts as the composer shows them, one per line. */
-function joined(texts: readonly string[]): string {
+function joinLines(texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n');
 }

@@ -201,7 +201,7 @@ export function fakeMembership(link: () => string): Peer['membership'] {
     makeJoinCode: async () =>
       ok({ key: 'c0'.repeat(32), code: 'K7QF-M2XA-9RTBC', address: '127.0.0.1:6001', until: 1 }),
     removeMember: async () => done,
-    appoint: async () => done,
+    setAdmin: async () => done,
     allowBrowsers: async () => done,
     safetyNumber: () => ({ digits: ['12345'], words: ['lake'] }),
   };

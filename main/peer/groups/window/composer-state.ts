@@ -103,7 +103,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const session = this.#options.manager.get(group);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
-    session.presences.onTyping(text === '');
+    session.presences.setTyping(text !== '');
     this.#draftOf(group, topic).setText(text);
     this.#options.onDraftChanged();
     return null;
@@ -119,8 +119,8 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   saveDraftTarget({ draftTarget, group, topic }: Args<'saveDraftTarget'>): null {
     const session = this.#options.manager.get(group);
     if (session === null) return null;
-    session.presences.onTyping(
-      draftTarget?.kind !== 'edit' || draftTarget.typed === draftTarget.text,
+    session.presences.setTyping(
+      draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
     this.#options.store.saveDraftTarget(group, draftTarget, topic);
     void dropDeletedEdits(this.#options.store, session);

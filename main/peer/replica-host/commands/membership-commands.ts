@@ -198,7 +198,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  appoint(
+  setAdmin(
     { isAdmin, who }: { readonly who: PersonKey; readonly isAdmin: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {

@@ -175,7 +175,7 @@ export class OwnAdditions {
     if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
   }
 
-  /** Most additions are tracked since they were written, which spares the check of their signature. */
+  /** Skips the signature verification if the addition is already tracked, as most are. */
   #trackIfSigned(addition: Message): MessageId | null {
     const payload = payloadOf(addition.body);
     if ('message' in payload && this.#additions.get(payload.message)?.has(addition.id) === true)

@@ -156,7 +156,7 @@ export class GroupState {
   readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
     this.#outdated.has(peer.key)
       ? LACKS_DEVICES
-      : refusalFor(peer, this.#deps.core.known, this.learners.holderOf(peer.id));
+      : refusalFor(peer, this.#deps.core.known, this.learners.memberWithId(peer.id));
 
   /**
    * The refusal for a learner while an admin has forbidden browsers. A learner that is still a voter is accepted, because it has

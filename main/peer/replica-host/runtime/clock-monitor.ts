@@ -55,7 +55,7 @@ export class ClockMonitor {
   /** Warns if this computer's clock looks wrong, or if skew makes one of the user's invites expire early. */
   check(): void {
     this.#countedAt = monotonicNow();
-    this.#warn(this.#skew.count(this.#deps.group.wasNeverVoter));
+    this.#warn(this.#skew.includeNewVoters(this.#deps.group.wasNeverVoter));
   }
 
   #warn(behindMs: number | null): void {

@@ -31,10 +31,10 @@ test('a joining peer’s clock counts once it is a member', () => {
   check.addSample('ada', 5 * DAY, 0);
   expect(check.addSample('ben', 5 * DAY, 0, false)).toBeNull();
   expect(check.addSample('cleo', 5 * DAY, 0, false)).toBeNull();
-  expect(check.count(() => true)).toBeNull();
+  expect(check.includeNewVoters(() => true)).toBeNull();
   check.forget('cleo');
-  expect(check.count((who) => who === 'cleo')).toBe(5 * DAY);
-  expect(check.count(() => false)).toBeNull();
+  expect(check.includeNewVoters((who) => who === 'cleo')).toBe(5 * DAY);
+  expect(check.includeNewVoters(() => false)).toBeNull();
 });
 
 const HOUR = 3_600_000;

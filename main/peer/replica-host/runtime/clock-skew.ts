@@ -22,7 +22,7 @@ export class ClockSkew {
   /** The peers whose offsets count as evidence. */
   readonly #counted = new Set<PeerKey>();
   /** Connected peers whose offsets will count once they are voters. */
-  readonly #newcomers = new Set<PeerKey>();
+  readonly #nonVoters = new Set<PeerKey>();
   #isReported = false;
   /** Wall clock minus monotonic clock. */
   #offset: number | null = null;
@@ -36,10 +36,10 @@ export class ClockSkew {
     const ahead = theirs - localWallMs;
     this.#ahead.set(who, ahead);
     if (!isTrusted) {
-      this.#newcomers.add(who);
+      this.#nonVoters.add(who);
       return null;
     }
-    this.#newcomers.delete(who);
+    this.#nonVoters.delete(who);
     this.#counted.add(who);
     const isFine = Math.abs(ahead) < SKEW_MIN_MS;
     if (isFine) this.#isReported = false;
@@ -48,16 +48,16 @@ export class ClockSkew {
     return ahead;
   }
 
-  /** Starts counting the offsets of peers that have become voters. Returns the same as `note`. */
-  count(wasNeverVoter: (who: PeerKey) => boolean): number | null {
-    const members = [...this.#newcomers].filter((who) => !wasNeverVoter(who));
+  /** Starts counting the offsets of peers that have become voters. Returns the same as `addSample`. */
+  includeNewVoters(wasNeverVoter: (who: PeerKey) => boolean): number | null {
+    const members = [...this.#nonVoters].filter((who) => !wasNeverVoter(who));
     const behind = members.map((who) => this.addSample(who, this.#ahead.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }
 
   /** A peer has disconnected. A member's offset is kept, since its messages may still arrive. */
   forget(who: PeerKey): void {
-    this.#newcomers.delete(who);
+    this.#nonVoters.delete(who);
     if (!this.#counted.delete(who)) this.#ahead.delete(who);
   }
 
@@ -72,7 +72,7 @@ export class ClockSkew {
     if (jump < AGREE_MS) return false;
     this.#ahead.clear();
     this.#counted.clear();
-    this.#newcomers.clear();
+    this.#nonVoters.clear();
     return true;
   }
 
@@ -94,7 +94,7 @@ export class ClockSkew {
   fastest(): FastClock | null {
     let fastest: FastClock | null = null;
     for (const [who, aheadMs] of this.#ahead) {
-      if (this.#newcomers.has(who) || aheadMs < (fastest?.aheadMs ?? SKEW_MIN_MS)) continue;
+      if (this.#nonVoters.has(who) || aheadMs < (fastest?.aheadMs ?? SKEW_MIN_MS)) continue;
       fastest = { who, aheadMs };
     }
     return fastest;

@@ -3,12 +3,12 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
-export function NoteToSend(props: {
-  readonly by: string;
+export function ShareTextButton(props: {
+  readonly recipientName: string;
   readonly label: string;
   readonly text: string;
 }) {
-  const { by, text, label } = props;
+  const { recipientName, text, label } = props;
   const { Icon, isCopied, share } = useShare(useIsTouch() && 'share' in navigator);
   return (
     <div className="joining-note">
@@ -21,7 +21,7 @@ export function NoteToSend(props: {
           <>
             <p>
               {isCopied && `${t.common.copied}. `}
-              {t.joining.sendNote(by)}
+              {t.joining.sendNote(recipientName)}
             </p>
             <blockquote>{text}</blockquote>
           </>
