@@ -58,6 +58,23 @@ test('an open invitation for fewer people is neither reused nor revoked', async 
   await waitFor(() => expect(fake.answers.invites).toMatchObject([{ uses: 10 }, { uses: 50 }]));
 });
 
+test('narrower terms revoke every wider invitation that was made here and not copied', async () => {
+  const fake = createFakeBridge({ invites: [] });
+  renderApp(fake);
+  await press(t.header.invite);
+  await userEvent.click(await screen.findByText('Here with me'));
+  for (const [uses, open] of [
+    [0, [50, 0]],
+    [1, [1]],
+  ]) {
+    const limit = await screen.findByRole('combobox', { name: t.invite.people });
+    await userEvent.click(limit);
+    await userEvent.click(screen.getByRole('option', { name: t.invite.uses(uses) }));
+    await waitFor(() => expect(limit.textContent).toBe(t.invite.uses(uses)));
+    await waitFor(() => expect(fake.answers.invites.map((one) => one.uses)).toEqual(open));
+  }
+});
+
 test('a partly used invitation says how much room is left', async () => {
   await inviteElsewhere({ link: onSite, used: 47 });
   const limit = await screen.findByRole('combobox', { name: t.invite.people });

@@ -46,10 +46,10 @@ export function useInvites() {
   const [isMaking, setMaking] = useState(false);
   const hasMade = useRef(false);
   /**
-   * An invite created in this dialog and not copied yet. It is revoked if the user tightens the use limit or expiry. It stays
-   * valid if the user relaxes them, since its QR code may have been scanned.
+   * The invites created in this dialog and not copied. They are revoked if the user tightens the use limit or expiry. They stay
+   * valid if the user relaxes them, since a QR code may have been scanned.
    */
-  const unsent = useRef<InviteView | null>(null);
+  const uncopied = useRef(new Map<InviteKey, InviteView>());
 
   const make = useCallback(
     async (terms: InviteTerms) => {
@@ -58,13 +58,14 @@ export function useInvites() {
       const made = await makeInvite(terms);
       setProblem(made.ok ? null : made.error.message);
       if (made.ok) {
-        const before = unsent.current;
-        unsent.current = made.value;
-        // Load the new invite before revoking the old one, so that the dialog always shows an invite and its selects keep the focus.
+        const wider = [...uncopied.current.values()].filter((one) => isNarrower(terms, one));
+        for (const { key } of wider) uncopied.current.delete(key);
+        uncopied.current.set(made.value.key, made.value);
+        // Load the new invite before revoking the old ones, so that the dialog always shows an invite and its selects keep the focus.
         await load();
         setMadeKey(made.value.key);
-        if (before !== null && isNarrower(terms, before)) {
-          await revokeInvite({ invite: before.key });
+        if (wider.length > 0) {
+          await Promise.all(wider.map(({ key }) => revokeInvite({ invite: key })));
           await load();
         }
       }
@@ -86,14 +87,14 @@ export function useInvites() {
     problem,
     make,
     revoke: async (invite: InviteKey): Promise<void> => {
-      if (invite === unsent.current?.key) unsent.current = null;
+      uncopied.current.delete(invite);
       const revoked = await revokeInvite({ invite });
       setProblem(revoked.ok ? null : revoked.error.message);
       await load();
     },
     /** Call once the link is copied, so that its invite is no longer replaced. */
     markCopied: () => {
-      unsent.current = null;
+      if (own !== null) uncopied.current.delete(own.key);
     },
   };
 }
