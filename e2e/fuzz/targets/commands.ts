@@ -93,7 +93,7 @@ function fakePeer(shown: JsonInterface): Peer {
   const accept = ({ text }: { readonly text: string }, correlationId: unknown): void =>
     shown.show({
       kind: 'accepted',
-      message: { id, author, payload: { kind: 'text', text }, sentAt: 0, n: null },
+      message: { id, author, payload: { kind: 'text', text }, sentAt: 0, provisionalSeq: null },
       correlationId,
     });
   const act = (_: string, correlationId: unknown): Promise<SendOutcome> => {

@@ -341,7 +341,7 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
     sendPresence: () => undefined,
     status: () => status,
     diagnose: async () => [],
-    watch: () => {},
+    setTraceListener: () => {},
     leave: async () => undefined,
     close: async () => undefined,
   };
