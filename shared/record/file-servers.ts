@@ -41,10 +41,6 @@ export function normalizeFileServerUrl(text: string): string {
   return text.trim().replace(/\/$/, '');
 }
 
-export function hostOfFileServer(url: string): string {
-  return SERVER_URL.exec(url)?.[1] ?? '';
-}
-
 export function encodeFileServerChoice({ servers }: FileServerChoice): Uint8Array {
   return encodeRelayChoice({ relays: servers });
 }

@@ -4,7 +4,6 @@ import { httpRequest } from '#platform/http';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { hostOfFileServer } from '../../../../shared/record/file-servers.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
@@ -130,15 +129,11 @@ export class BlossomClient {
    */
   async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
-    const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${hash}`));
+    // A key per server makes a token worthless at any other. A `server` tag would too, but servers that don't know their name refuse it.
+    const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${server}\0${hash}`));
     const send = (now: number, marginMs: number): Promise<HttpOutcome> => {
       const expiration = String(secondsOf(now + marginMs));
-      const tags = Object.entries({
-        t: verb,
-        x: hash,
-        server: hostOfFileServer(server),
-        expiration,
-      });
+      const tags = Object.entries({ t: verb, x: hash, expiration });
       const fields = {
         kind: TOKEN_KIND,
         created_at: secondsOf(now - marginMs),
