@@ -93,6 +93,17 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
   expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
 });
 
+test('a page that is reloaded a second after a read mark keeps it', () => {
+  vi.useFakeTimers();
+  const groups = openSettingsStore(root, log);
+  groups.writePromptly();
+  groups.rememberGroup(record('a', 1));
+  groups.updateGroupLater('a', { readTo: 7 });
+  vi.advanceTimersByTime(1_000);
+  vi.useRealTimers();
+  expect(openSettingsStore(root, log).group('a')?.readTo).toBe(7);
+});
+
 test('forgetting a group removes all its state, and no other group', () => {
   const groups = openSettingsStore(root, log);
   groups.rememberGroup(record('a', 1));

@@ -37,6 +37,7 @@ export class SettingsStore {
   readonly #log: Logger;
   #content: SettingsContent;
   readonly #writeDue = new Alarm(() => this.#write());
+  #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
   #isNew: boolean;
 
@@ -147,7 +148,15 @@ export class SettingsStore {
   updateGroupLater(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
     if (known === null || isDeepEqual({ ...known, ...change }, known)) return;
-    this.#change({ groups: [...this.#others(ref), { ...known, ...change }] }, LAZY_WRITE_DELAY_MS);
+    this.#change(
+      { groups: [...this.#others(ref), { ...known, ...change }] },
+      this.#lazyWriteDelayMs,
+    );
+  }
+
+  /** Shortens the delay of {@link updateGroupLater}, for a host that routinely ends without a flush, as a reloaded page does. */
+  writePromptly(): void {
+    this.#lazyWriteDelayMs = WRITE_DELAY_MS;
   }
 
   /** Updates a known group. Writes synchronously. */

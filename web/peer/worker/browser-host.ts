@@ -97,6 +97,7 @@ export class BrowserHost {
   ) {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
+    store.writePromptly();
     this.#store = store;
     storage.tree.onUnsaved = () =>
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
