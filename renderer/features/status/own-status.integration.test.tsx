@@ -117,3 +117,9 @@ test('hovering over #14 after #9 explains the gap', async () => {
   );
   expect(asked(fake, 'getSeqGap')).toMatchObject([{ from: 10, to: 13 }]);
 });
+
+test('where ids were typed, the panel says that the quorum is lost', async () => {
+  const alone = status({ established: false, peers: [] });
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: alone }) }));
+  expect((await screen.findByText(/^No quorum/)).textContent).toContain('1 of 3');
+});
