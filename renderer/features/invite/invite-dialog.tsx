@@ -10,7 +10,7 @@ import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
@@ -191,9 +191,21 @@ function ShareableInvite(props: {
       <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
       <div className="invite-hosts">
         <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
+        {isByMail && isSiteLink(link) && <AddPhoneLink />}
         {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle label={t.invite.stayOnline} />}
       </div>
     </>
+  );
+}
+
+/** The first guests wait for this computer, unless the user's phone can admit them too. */
+function AddPhoneLink() {
+  const { openDialog } = useActions();
+  if (useChat(({ status }) => status?.members.length !== 1)) return null;
+  return (
+    <button type="button" className="link-button" onClick={() => openDialog({ kind: 'devices' })}>
+      {t.mailbox.invite.addPhone}
+    </button>
   );
 }
 

@@ -6,7 +6,15 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
-import { appView, inviteView, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
+import {
+  appView,
+  conversationOf,
+  inviteView,
+  keyOf,
+  snapshot,
+  status,
+  textRow,
+} from '../../testing/samples.ts';
 
 afterEach(cleanup);
 
@@ -22,11 +30,14 @@ describe.each([
   ['the app', appView()],
   ['a browser', appView({ capabilities: BROWSER_CAPABILITIES })],
 ])('in %s', (_where, app) => {
-  async function invite(part = {}, link = byMail) {
+  async function invite(part = {}, link = byMail, rows = []) {
     const fake = createFakeBridge({
       app,
       invites: [inviteView({ link })],
-      snapshot: snapshot({ status: status({ anywhere: 'on', ...part }) }),
+      snapshot: snapshot({
+        status: status({ anywhere: 'on', ...part }),
+        conversation: conversationOf(rows),
+      }),
     });
     renderApp(fake);
     await userEvent.click(await screen.findByRole('button', { name: t.header.invite }));
@@ -50,6 +61,15 @@ describe.each([
     screen.getByText(t.mailbox.invite.trust);
     expect([offer(), editor()]).toEqual([null, null]);
     expect(document.activeElement).toBe(screen.getByRole('dialog'));
+  });
+
+  test('the only member’s message becomes the welcome with one click', async () => {
+    const row = textRow(1, { author: keyOf(1), text: 'Welcome! Rehearsal is on Tuesday' });
+    const fake = await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, [row]);
+    await press('Pin “Welcome! Rehearsal is on…” for waiting guests');
+    expect(fake.requests.filter(({ name }) => name === 'pinMessage')).toMatchObject([
+      { args: { message: row.id, isOn: true } },
+    ]);
   });
 
   test('the offer stays after copying, and closing the editor keeps the draft', async () => {

@@ -1,15 +1,23 @@
-/** Tells the inviter what access the link gives, and offers to write a description if the invite's teaser is empty. */
-import { useEffect, useRef, useState } from 'react';
+/** Tells the inviter what access the link gives, and offers a welcome if the invite's teaser is empty. */
+import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { lastEditableMessage } from '../../store/conversation/references.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
-import { selectedGroup } from '../../store/selectors.ts';
-import { useChat } from '../../store/store-context.tsx';
+import { otherMembersPresence, selectedGroup } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
 import { isMailLink, trustLineFor } from '../../text/invite-link.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
+
+const QUOTE_LENGTH_MAX = 24;
 
 export function TrustLine(props: {
   readonly link: string;
@@ -28,20 +36,46 @@ export function TrustLine(props: {
     return isWriting ? () => dialog?.focus() : undefined;
   }, [isWriting]);
   return (
-    <p ref={line} className="field-hint">
-      <span role={outcome === undefined ? undefined : 'status'}>
+    <>
+      <p ref={line} className="field-hint" role={outcome === undefined ? undefined : 'status'}>
         {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutTeaser : trustLineFor(link))}
-      </span>{' '}
-      {offersWelcome && (
-        <button type="button" className="link-button" onClick={() => setWriting(true)}>
-          {t.mailbox.invite.welcome}
-        </button>
-      )}
+      </p>
+      {offersWelcome && <WelcomeButton onWrite={() => setWriting(true)} />}
       {isWriting && group !== undefined && (
         <WelcomeDialog key={group} group={group} onClose={() => setWriting(false)} />
       )}
-    </p>
+    </>
   );
+}
+
+/** What the only member has written is meant for the guests, so pinning it is enough. */
+function WelcomeButton({ onWrite }: { readonly onWrite: () => void }) {
+  const { pinMessage } = useActions();
+  const message = useChat((state) => founderMessageIn(state)?.id);
+  const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
+  const line = sanitizeLine(concealSpoilers(text));
+  if (message === undefined || line === '')
+    return (
+      <button type="button" className="button" onClick={onWrite}>
+        {t.mailbox.invite.welcome}
+      </button>
+    );
+  const quote =
+    line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line;
+  const pin = ({ currentTarget }: MouseEvent): void => {
+    currentTarget.closest('dialog')?.focus();
+    void pinMessage({ message, isOn: true });
+  };
+  return (
+    <button type="button" className="button invite-pin" onClick={pin}>
+      {t.mailbox.invite.pinWelcome(quote)}
+    </button>
+  );
+}
+
+function founderMessageIn(state: ChatState): TextRow | null {
+  const isOnlyMember = state.status !== null && otherMembersPresence(state.status) === 'none';
+  return isOnlyMember ? lastEditableMessage(state) : null;
 }
 
 function hasTeaser(status: PeerStatus | null): boolean {

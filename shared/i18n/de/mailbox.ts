@@ -109,6 +109,8 @@ export const mailbox = {
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithoutTeaser: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
+      pinWelcome: (text) => `„${text}“ für wartende Gäste anheften`,
+      addPhone: 'Handy hinzufügen und sie von dort hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',

@@ -109,6 +109,8 @@ export const mailbox = {
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       trustWithoutTeaser: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
+      pinWelcome: (text: string) => `Pin “${text}” for waiting guests`,
+      addPhone: 'Add your phone, and let them in from there',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
