@@ -284,11 +284,13 @@ test('reading a part marks the last row on screen, final or pending', async () =
   const chat = createChatStore(fake.bridge);
   await settle();
   const pending = waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 });
+  fake.emit('rows-changed', changeTo(textRow(6)));
+  fake.emit('rows-changed', changeTo(textRow(7)));
   fake.emit('message-pending', pending);
-  for (const place of [3, 6, 7]) await chat.actions.readUpTo(place);
+  for (const place of [6, 8, 9]) await chat.actions.readUpTo(place);
   expect(asked(fake, 'markPartlyRead')).toEqual([
-    { group: 'here', seq: 3 },
-    { group: 'here', seq: 5, pending: pending.id },
+    { group: 'here', seq: 6 },
+    { group: 'here', seq: 7, pending: pending.id },
   ]);
 });
 
