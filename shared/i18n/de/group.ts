@@ -164,7 +164,7 @@ export const group = {
   situation: {
     members: (people: number, online: number) =>
       `${count(people)} ${plural(people, { one: 'Mitglied', other: 'Mitglieder' })}${online > 1 ? `, ${count(online)} online` : ''}`,
-    noConnection: 'Keine Verbindung. Was du schreibst, geht später raus.',
+    noConnection: 'Keine Verbindung. Nachrichten gehen raus, sobald Lockstep offen und online ist.',
     goOn: 'Schreib einfach weiter.',
     diverged: {
       label: 'Hier angehalten',

@@ -176,7 +176,7 @@ export const group = {
     /** `online` includes the user, who alone is not worth a mention. */
     members: (people: number, online: number) =>
       `${count(people)} ${plural(people, { one: 'member', other: 'members' })}${online > 1 ? `, ${count(online)} online` : ''}`,
-    noConnection: 'No connection. What you write is sent later.',
+    noConnection: 'No connection. Messages go out once Lockstep is open and online.',
     goOn: 'You can go on writing.',
     diverged: {
       label: 'Stopped here',
