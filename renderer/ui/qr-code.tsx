@@ -1,6 +1,6 @@
 /** Shows an invite link as a QR code. */
 import encodeQR from 'qr';
-import { useMemo } from 'react';
+import { type CSSProperties, useMemo } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 
 /** Light modules of quiet zone that scanners need on each side. */
@@ -19,6 +19,7 @@ export function QrCode(props: { readonly text: string; readonly label?: string }
       role="img"
       aria-label={label}
       viewBox={`0 0 ${code.size} ${code.size}`}
+      style={{ '--modules': code.size } as CSSProperties}
       shapeRendering="crispEdges"
     >
       <path className="qr-light" d={`M0 0h${code.size}v${code.size}H0z`} />
