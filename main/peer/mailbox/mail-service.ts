@@ -128,6 +128,7 @@ export class MailService {
   /** The user's read marks of pending messages at the start, or when they last changed, as JSON. */
   #pendingReads: string | undefined;
   #hasPublishedKeys = false;
+  #hasRecoveredSeqs = false;
   #isClosed = false;
   /** The members that the replica has been told of. */
   readonly #introduced = new Set<PeerKey>();
@@ -425,6 +426,7 @@ export class MailService {
       return;
     }
     this.#collectUntil = null;
+    await this.#recoverSeqs();
     await this.#applyInbox();
     if (this.#isClosed) return;
     this.#subscribe();
@@ -456,6 +458,27 @@ export class MailService {
     this.#poster.wake();
     this.#teasers.wake();
     onChange();
+  }
+
+  /** Once per run, looks up the seqs of the user's records that became final after the state was last saved. */
+  async #recoverSeqs(): Promise<void> {
+    const { core, history } = this.#deps;
+    const { replica } = core;
+    if (this.#hasRecoveredSeqs || replica === null) return;
+    this.#hasRecoveredSeqs = true;
+    const { data, machine } = this.#owner.state;
+    const { commitIndex } = replica.inspect();
+    // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
+    let from = 1;
+    for (const record of data.own.slice()) {
+      if (this.#isClosed || replica.pendingMessage(record.id) !== undefined) return;
+      if (record.seq === null)
+        for await (const entries of history.all({ message: record.id }, commitIndex, from))
+          for (const entry of entries) machine.deliveries.committed(entry);
+      // If this record is not final, no later one is.
+      if (record.seq === null) return;
+      from = record.seq;
+    }
   }
 
   async #applyInbox(): Promise<void> {

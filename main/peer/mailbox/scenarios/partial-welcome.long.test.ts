@@ -1,4 +1,6 @@
 /** What a newcomer by mail sees of a history that is too long for a welcome. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
@@ -114,6 +116,22 @@ test('a newcomer sees the old description, pins and open lists, and picks before
   });
   expect(await finalTexts(ben)).toEqual(await finalTexts(ada));
   expect(infoAt(ben)).toEqual(info);
+});
+
+test('nothing counts as unposted for a newcomer if the host was killed before it saved its messages’ numbers', async () => {
+  const world = await World.create();
+  const host = world.person(2, 'Ada');
+  const ada = await found(host);
+  await bury(ada);
+  await quit(ada);
+  const file = join(host.data, 'mailbox.json');
+  const state = JSON.parse(readFileSync(file, 'utf8'));
+  expect(state.own.length).toBeGreaterThan(150);
+  for (const record of state.own) record.seq = null;
+  writeFileSync(file, JSON.stringify(state));
+
+  await admit(host, await host.start(), world.person(1, 'Ben'));
+  expect((await host.startAndRead()).status().mailbox?.unposted).toBe(0);
 });
 
 test('among 30 members the latest pins go before the lists, and leave room for the newest messages', async () => {
