@@ -182,10 +182,15 @@ test('the chat opens at its first unread message, also if a few long ones arrive
   await phone.say('Hello');
   await expect.poll(() => finalTexts(ada)).toEqual(['Hello']);
   const home = page.url();
+  const close = async () => {
+    await phone.hide(true);
+    // Hiding saves the read marks, and the worker answers only once they are durable.
+    await page.evaluate('lockstep.getApp({})');
+    await page.goto('about:blank');
+  };
   for (const day of ['Monday', 'Tuesday']) {
     await expect.poll(() => page.title()).not.toMatch(/\(\d/);
-    await phone.hide(true);
-    await page.goto('about:blank');
+    await close();
     for (let item = 1; item <= 9; item++)
       await ada.messages.sendText({ text: `${day} ${item}\nhas\nfour\nlines` });
     await ada.mailbox.flush();
@@ -206,8 +211,7 @@ test('the chat opens at its first unread message, also if a few long ones arrive
   const unread = async () => Number.parseInt(await page.locator('.list-jump-count').innerText());
   await expect.poll(unread).toBeLessThan(9);
   const next = 10 - (await unread());
-  await phone.hide(true);
-  await page.goto('about:blank');
+  await close();
   await page.goto(home);
   const below = page.locator('.divider-fresh').locator('xpath=following::article[1]');
   await expect.poll(() => below.innerText()).toContain(`Tuesday ${next}`);
