@@ -559,12 +559,12 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   'joining-by-mail': () => {
     const invited = { by: 'Ben', to: 'Lake weekend' };
     const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
-    const teaser = { description: 'Two days at the lake, in June.', pins };
+    const preview = { description: 'Two days at the lake, in June.', pins };
     const phase = { kind: 'joining', target: FAR, notice: null, mail: 'posted' } as const;
     const hello = { text: 'Hello everybody!', sentAt: Date.now(), salt: '', isPosted: true };
     return {
       ...waitingFor('Ben', { early: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
-      snapshot: snapshot({ status: null, phase: { ...phase, invited, teaser } }),
+      snapshot: snapshot({ status: null, phase: { ...phase, invited, preview } }),
     };
   },
   'joining-other-program': () => joining('no-peer'),

@@ -7,7 +7,7 @@ import type { InvitePeople } from '../invites/people.ts';
 import type { TurnedAway } from '../invites/turned-away.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
-import type { Teaser } from '../mailbox/teaser.ts';
+import type { InvitePreview } from '../mailbox/invite-preview.ts';
 import type {
   FileState,
   JoinFailureCause,
@@ -304,7 +304,7 @@ export interface AvailableUpdate {
 }
 
 /** The contents of an invite link. */
-export interface InvitePreview {
+export interface InviteSummary {
   /** Group id, hex. */
   readonly group: string;
   /** The group's name according to the link; may be empty. */
@@ -347,7 +347,7 @@ export type GroupPhase =
        * `notice` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
-      readonly teaser?: Teaser;
+      readonly preview?: InvitePreview;
     }
   | {
       readonly kind: 'open';

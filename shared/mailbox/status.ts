@@ -1,7 +1,7 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
 import { DAY_MS } from '../durations.ts';
 import { isInviteUsable } from '../model.ts';
-import type { Teaser } from './teaser.ts';
+import type { InvitePreview } from './invite-preview.ts';
 
 /**
  * - `connecting`: no answer yet.
@@ -74,8 +74,8 @@ export interface MailboxStatus {
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */
   readonly isRequestRefused?: true;
-  /** While `joining`: the description and the pinned messages, as the inviter has left them for this invite. */
-  readonly teaser?: Teaser;
+  /** While `joining`: the invite preview. The JSON interface fixes the name of this field. */
+  readonly teaser?: InvitePreview;
 }
 
 /** The mailbox delivery state of one of the user's recent messages. */

@@ -40,8 +40,8 @@ const subscription = v.object({
   several: v.optional(text(64)),
   admitted: v.optional(text(64)),
   /**
-   * The localised text of the notification that an invitee is waiting to join (the doorbell). Absent from older web apps, which have no
-   * doorbell.
+   * The localised text of the notification that an invitee is waiting to join (the join push). Absent from older web apps, which have no
+   * join push.
    */
   waiting: v.optional(text(64)),
   /** The localised texts for an invitation to a direct chat, and for its acceptance; absent from older pages. */

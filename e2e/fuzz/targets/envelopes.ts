@@ -16,7 +16,10 @@ import { fragmentsOf, LetterAssembler } from '../../../main/peer/mailbox/fragmen
 import { openJoinRequest, sealJoinRequest } from '../../../main/peer/mailbox/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../../../main/peer/mailbox/mail-identity.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
-import { decodeTeaser, encodeTeaser } from '../../../shared/mailbox/teaser.ts';
+import {
+  decodeInvitePreview,
+  encodeInvitePreview,
+} from '../../../shared/mailbox/invite-preview.ts';
 import {
   chain,
   epoch,
@@ -109,8 +112,12 @@ export function envelopes(): FuzzTarget {
   );
   const pins = [{ author: 'Ada', text: 'At seven' }];
   const tokens = [{ expiresAt: 2, authorization: 'vapid' }];
-  const doorbell = { endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
-  const teaser = encodeTeaser({ teaser: { description: 'We sing', pins }, doorbell, writtenAt: 1 });
+  const joinPush = { endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
+  const preview = encodeInvitePreview({
+    preview: { description: 'We sing', pins },
+    joinPush,
+    writtenAt: 1,
+  });
   const layers = [
     mutatedInputs({ valid: [[sealer.seal(content, [ada.box, ben.box])]] }),
     mutatedInputs({
@@ -118,7 +125,7 @@ export function envelopes(): FuzzTarget {
     }),
     mutatedInputs({ valid: letters.map((bytes) => [bytes]) }),
     mutatedInputs({ valid: [[request]] }),
-    mutatedInputs({ valid: [[teaser.subarray(0, 80)]] }),
+    mutatedInputs({ valid: [[preview.subarray(0, 80)]] }),
   ];
   return {
     draw: (random) => {
@@ -126,7 +133,7 @@ export function envelopes(): FuzzTarget {
       return [Uint8Array.of(layers.indexOf(draw)), ...draw(random)];
     },
     check: ([layer, ...parts]) =>
-      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest, checkTeaser][
+      [checkEnvelope, checkFragments, checkLetter, checkJoinRequest, checkInvitePreview][
         layer?.[0] ?? 0
       ]?.(parts),
     shortRuns: 2_000,
@@ -182,12 +189,12 @@ function checkJoinRequest([plain = NOTHING]: FuzzInput): void {
   );
 }
 
-function checkTeaser([bytes = NOTHING]: FuzzInput): void {
-  const dated = decodeTeaser(bytes);
+function checkInvitePreview([bytes = NOTHING]: FuzzInput): void {
+  const dated = decodeInvitePreview(bytes);
   if (dated === null) return;
-  const again = decodeTeaser(encodeTeaser(dated));
+  const again = decodeInvitePreview(encodeInvitePreview(dated));
   assertInvariant(
-    again?.teaser.description === dated.teaser.description,
-    'a teaser’s description changes when it is encoded again',
+    again?.preview.description === dated.preview.description,
+    'an invite preview’s description changes when it is encoded again',
   );
 }

@@ -6,13 +6,13 @@ import { createIdentity } from '../keys/identity.ts';
 import { createInvite, ticketOf } from '../keys/invite.ts';
 import { mailIdentityOf } from './mail-identity.ts';
 import { MailJoiner } from './mail-joiner.ts';
-import { sealTeaser } from './teaser/sealed-teaser.ts';
+import { sealInvitePreview } from './invite-preview/sealed-preview.ts';
 
 const ada = createIdentity();
 const ticket = ticketOf(ada, createInvite(ada, { until: 0, uses: 0 }));
 const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
-const doorbell = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
-const dated = { teaser: { description: '', pins: [] }, doorbell, writtenAt: 1 };
+const joinPush = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
+const dated = { preview: { description: '', pins: [] }, joinPush, writtenAt: 1 };
 
 /** The relays store a request at once. `a` and `b` are read when the test says so, and `c` is down. */
 function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
@@ -24,7 +24,7 @@ function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
   machine.pacing.isPageHidden = isPageHidden;
   const [ring, subscribe] = [vi.fn(async () => true), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
-    doorbells: { ring },
+    joinPushes: { ring },
     greetings: { addQueued: vi.fn(), markPosted: vi.fn(), markUnposted: vi.fn() },
     invite: { group: new Uint8Array(32), relays, ticket },
     keys: mailIdentityOf(createIdentity()),
@@ -37,17 +37,17 @@ function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
     onChange: vi.fn(),
   });
   onTestFinished(() => joiner.close());
-  const read = async (relay, teaser?) => {
+  const read = async (relay, preview?) => {
     const [[, listener]] = subscribe.mock.calls;
     await vi.advanceTimersByTimeAsync(100);
-    if (teaser) listener.item(sealTeaser(teaser, ticket, ada));
+    if (preview) listener.item(sealInvitePreview(preview, ticket, ada));
     listener.synced(relay);
     await vi.advanceTimersByTimeAsync(0);
   };
   return { joiner, read, ring };
 }
 
-test('a flush waits for the teaser, and rings', async () => {
+test('a flush waits for the invite preview, and rings', async () => {
   const { joiner, read, ring } = guest();
   const ringsAtEnd = joiner.flush().then(() => ring.mock.calls.length);
   await read('a');
@@ -55,7 +55,7 @@ test('a flush waits for the teaser, and rings', async () => {
   expect(await ringsAtEnd).toBe(1);
 });
 
-test('a flush ends if no relay has a teaser', async () => {
+test('a flush ends if no relay has an invite preview', async () => {
   const { joiner, read, ring } = guest();
   await Promise.all([joiner.flush(), read('a').then(() => read('b'))]);
   expect(ring).not.toHaveBeenCalled();

@@ -1,4 +1,7 @@
-/** The joining peer's side of joining by mail: posts its request, reads the teaser, notices a refusal, and authenticates the welcome. */
+/**
+ * The joining peer's side of joining by mail: posts its request, reads the invite preview, notices a refusal, and authenticates the
+ * welcome.
+ */
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -18,8 +21,8 @@ import type { MailData, MailStore } from './mail-store.ts';
 import { listsRefusal } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
-import type { Doorbells } from './ringing.ts';
-import { TeaserReader } from './teaser/teaser-reader.ts';
+import type { JoinPushes } from './ringing.ts';
+import { InvitePreviewReader } from './invite-preview/preview-reader.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEEDS_FIRST_MS = 2_000;
@@ -28,10 +31,10 @@ const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
 /** A member that is online gets this long to answer the join request before a push notification is sent to the inviter's phone. */
-const DOORBELL_DELAY_MS = 8_000;
+const JOIN_PUSH_DELAY_MS = 8_000;
 
 export interface MailJoinerDeps {
-  readonly doorbells: Pick<Doorbells, 'ring'>;
+  readonly joinPushes: Pick<JoinPushes, 'ring'>;
   readonly greetings: Pick<
     Greetings,
     'addQueued' | 'isDue' | 'markPosted' | 'markUnposted' | 'sign'
@@ -63,12 +66,14 @@ export class MailJoiner {
    * join.
    */
   readonly refusalTag: string;
-  readonly teasers: TeaserReader;
+  readonly previewReader: InvitePreviewReader;
 
   constructor(deps: MailJoinerDeps) {
     this.#deps = deps;
     this.refusalTag = refusalTagOf(deps.invite.group);
-    this.teasers = new TeaserReader(deps.relays, deps.invite, () => this.#trackChange());
+    this.previewReader = new InvitePreviewReader(deps.relays, deps.invite, () =>
+      this.#trackChange(),
+    );
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
     // The greetings may have been posted with an earlier invite.
@@ -101,17 +106,17 @@ export class MailJoiner {
   }
 
   #trackChange(): void {
-    if (this.#mayRing) this.#ringAlarm.within(DOORBELL_DELAY_MS);
+    if (this.#mayRing) this.#ringAlarm.within(JOIN_PUSH_DELAY_MS);
     this.#deps.onChange();
   }
 
   /** Sends the inviter one push notification. A failed push is retried in the next run. */
   async #ring(): Promise<void> {
-    if (this.#mayRing) await this.teasers.whenRead();
-    const { doorbells, state } = this.#deps;
-    const [{ doorbell }, { joining }] = [this.teasers, state.data];
-    if (!this.#mayRing || doorbell === null || joining === null) return;
-    await (this.#ringing ??= doorbells.ring(doorbell).then((hasRung) => {
+    if (this.#mayRing) await this.previewReader.whenRead();
+    const { joinPushes, state } = this.#deps;
+    const [{ joinPush }, { joining }] = [this.previewReader, state.data];
+    if (!this.#mayRing || joinPush === null || joining === null) return;
+    await (this.#ringing ??= joinPushes.ring(joinPush).then((hasRung) => {
       if (!hasRung || this.#abort.signal.aborted) return;
       joining.hasRung = true;
       state.changed();
@@ -164,7 +169,7 @@ export class MailJoiner {
 
   close(): void {
     this.#abort.abort();
-    this.teasers.close();
+    this.previewReader.close();
     this.#alarm.clear();
     this.#ringAlarm.clear();
   }

@@ -51,7 +51,7 @@ import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import type { Ringing } from './ringing.ts';
 import { SubscriptionStore } from './subscription-store.ts';
-import { TeaserPoster } from './teaser/teaser-poster.ts';
+import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { WelcomeSightings } from './welcome-sightings.ts';
 import { composeWelcome } from './welcome.ts';
 
@@ -115,7 +115,7 @@ export class MailService {
   readonly #notices: NoticePoster;
   readonly #bans: BanNotices;
   readonly #refusals: RefusalNotices;
-  readonly #teasers: TeaserPoster;
+  readonly #previewPoster: InvitePreviewPoster;
   readonly #signalling: MailSignalling | null;
   readonly #alarm = new Alarm(() => void this.#refresh());
   readonly #welcomes: WelcomeSightings;
@@ -212,10 +212,10 @@ export class MailService {
         group.turnedAway.track(admission, keys.member.name);
       },
     });
-    const { doorbells } = ringing;
-    this.#teasers = new TeaserPoster({ ...deps, doorbells, relays, roster, state });
+    const { joinPushes } = ringing;
+    this.#previewPoster = new InvitePreviewPoster({ ...deps, joinPushes, relays, roster, state });
     this.#signalling = this.#plugSignalling();
-    const joining = { doorbells, keys, network, relays, state, onChange };
+    const joining = { joinPushes, keys, network, relays, state, onChange };
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
@@ -259,7 +259,7 @@ export class MailService {
   }
 
   /** Null unless this peer is joining. */
-  get joiner(): Pick<MailJoiner, 'flush' | 'isUnanswered' | 'postIfDue' | 'teasers'> | null {
+  get joiner(): Pick<MailJoiner, 'flush' | 'isUnanswered' | 'postIfDue' | 'previewReader'> | null {
     return this.#joiner;
   }
 
@@ -305,7 +305,7 @@ export class MailService {
     await Promise.all([this.#owner.ringing.flush(), this.#poster.flush()]);
     await this.#owner.ringing.flush();
     if ((await this.#owner.ringing.duty()) === 'own') await this.#poster.flush();
-    await Promise.all([this.#notices.flush(), this.#teasers.flush()]);
+    await Promise.all([this.#notices.flush(), this.#previewPoster.flush()]);
   }
 
   async close(): Promise<void> {
@@ -315,7 +315,7 @@ export class MailService {
     this.blobs.close();
     this.#poster.close();
     this.#notices.close();
-    this.#teasers.close();
+    this.#previewPoster.close();
     this.#signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#relaySubscription.close();
@@ -456,7 +456,7 @@ export class MailService {
     this.#refusals.post();
     this.blobs.wake();
     this.#poster.wake();
-    this.#teasers.wake();
+    this.#previewPoster.wake();
     onChange();
   }
 

@@ -485,7 +485,7 @@ export class Mailbox {
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
-    const teaser = service?.joiner?.teasers.teaser;
+    const preview = service?.joiner?.previewReader.preview;
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
@@ -498,7 +498,7 @@ export class Mailbox {
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(service?.joiner?.isUnanswered === true && { isUnanswered: true }),
-      ...(teaser && { teaser }),
+      ...(preview && { teaser: preview }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };
   }

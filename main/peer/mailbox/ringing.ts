@@ -2,7 +2,7 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import type { Doorbell } from '../../../shared/push/doorbell.ts';
+import type { JoinPush } from '../../../shared/push/join-push.ts';
 import type { RingDuty } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -15,21 +15,21 @@ export interface PendingClaim {
   readonly onStored: () => void;
 }
 
-export interface Doorbells {
+export interface JoinPushes {
   /**
-   * A string that changes whenever the user's doorbell (the prepared push notification that an invitee is waiting) must be rebuilt. Null
+   * A string that changes whenever the user's join push (the prepared push notification that an invitee is waiting) must be rebuilt. Null
    * unless one of the user's phones wants that notification.
    */
   readonly source: () => string | null;
-  /** Makes a doorbell for an invite that expires at `inviteUntil`, or never if that is 0. */
-  readonly make: (inviteUntil: number) => Doorbell | null;
-  /** Sends a doorbell's push, and resolves with whether the push service has accepted it. */
-  readonly ring: (doorbell: Doorbell) => Promise<boolean>;
+  /** Makes a join push for an invite that expires at `inviteUntil`, or never if that is 0. */
+  readonly make: (inviteUntil: number) => JoinPush | null;
+  /** Sends a join push, and resolves with whether the push service has accepted it. */
+  readonly ring: (joinPush: JoinPush) => Promise<boolean>;
 }
 
 export interface Ringing {
   readonly canRing: boolean;
-  readonly doorbells: Doorbells;
+  readonly joinPushes: JoinPushes;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
   readonly duty: () => Promise<RingDuty>;
   /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */

@@ -3,7 +3,7 @@ import type { InfoChange } from '../../../shared/group-info/records.ts';
 import type { Attribution } from '../../../shared/group-info/views.ts';
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import { sizeOf } from '../../../shared/mailbox/plan.ts';
-import type { TeaserPin } from '../../../shared/mailbox/teaser.ts';
+import type { InvitePreviewPin } from '../../../shared/mailbox/invite-preview.ts';
 import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Text } from '../../../shared/record/contents.ts';
@@ -96,12 +96,12 @@ export async function highlightRecords(
 export async function pinnedMessages(
   deps: HighlightDeps,
   scope: LogScope,
-): Promise<readonly TeaserPin[]> {
+): Promise<readonly InvitePreviewPin[]> {
   const { members, pins = [] } = deps.status.current();
   if (pins.length === 0) return [];
   const index = new RecordIndex(deps, scope);
   await index.load();
-  const found: TeaserPin[] = [];
+  const found: InvitePreviewPin[] = [];
   for (const pin of pins) {
     const message = await index.find(pin.message);
     const content = message && index.currentContentOf(message);

@@ -21,9 +21,9 @@ import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
-import type { Doorbells, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
+import type { JoinPushes, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import { createDoorbells } from './doorbells.ts';
+import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
 import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-client.ts';
@@ -57,7 +57,7 @@ export interface DirectPush {
 }
 
 export class PushSender implements Ringing {
-  readonly doorbells: Doorbells;
+  readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
   readonly #mail: MailData;
   readonly #isPageHidden: () => boolean;
@@ -82,7 +82,7 @@ export class PushSender implements Ringing {
     this.#client = transport && new WebPushClient(transport, log);
     this.#records = new PushRecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
-    this.doorbells = createDoorbells({
+    this.joinPushes = createJoinPushes({
       ...deps,
       client: this.#client,
       subscribers: this.#subscribers,

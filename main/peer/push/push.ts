@@ -35,7 +35,7 @@ export class Push {
     (await this.#publisher).want(subscription);
   }
 
-  /** The user's invites that were revoked. Their holders may still have the doorbell. */
+  /** The user's invites that were revoked. Their holders may still have the join push. */
   revokedInvites(): readonly PeerKey[] {
     const { group } = this.#deps;
     const own = group.everyDeviceOf(group.self);

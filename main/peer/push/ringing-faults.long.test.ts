@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseInvite } from '../keys/invite.ts';
 import { quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
-import { teaserTagOf } from '../mailbox/teaser/sealed-teaser.ts';
+import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
 import { linkOf, until, valueOf } from '../replica-host/testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
@@ -94,12 +94,12 @@ test('a used-up invite rings nobody', async () => {
   await quit(inviter);
   const asGuest = { ...asPhone, invite };
   await requestToJoin(world.person(8, 'Mia'), invite, { ...asGuest, pushTransport: null });
-  const tag = teaserTagOf(valueOf(parseInvite(invite)).ticket);
-  const teasers = () =>
+  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).ticket);
+  const previews = () =>
     world.relays.flatMap(({ events }) => events.filter(({ tags }) => tags.flat().includes(tag)));
-  const copies = teasers().length;
+  const copies = previews().length;
   const admitter = await ben.open({}, 3);
-  await until(() => expect(teasers().length).toBeGreaterThanOrEqual(copies + 2));
+  await until(() => expect(previews().length).toBeGreaterThanOrEqual(copies + 2));
   await quit(admitter);
   const late = await world.person(9, 'Zoe').startAndRead(asGuest);
   await until(() => expect(late.status().mailbox?.isRequestPosted).toBe(true));

@@ -1,7 +1,7 @@
 /** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
 import { runtime } from '#platform/runtime';
 import { HOUR_MS } from '../../../shared/durations.ts';
-import { type Doorbell, doorbellPush } from '../../../shared/push/doorbell.ts';
+import { type JoinPush, authorizeJoinPush } from '../../../shared/push/join-push.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
@@ -61,9 +61,9 @@ export class WebPushClient {
     return this.#send(requests.map((request) => (now) => this.#seal(request, now)));
   }
 
-  /** Resolves with whether the push service has accepted the doorbell's push. */
-  async ring(doorbell: Doorbell): Promise<boolean> {
-    const [outcome] = await this.#send([(now) => doorbellPush(doorbell, now)]);
+  /** Resolves with whether the push service has accepted the join push. */
+  async ring(joinPush: JoinPush): Promise<boolean> {
+    const [outcome] = await this.#send([(now) => authorizeJoinPush(joinPush, now)]);
     return outcome === 'sent';
   }
 

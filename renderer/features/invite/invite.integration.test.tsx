@@ -31,7 +31,7 @@ test('with a site, the QR code and the limit are in sight, and the invitation is
   const limit = screen.getByRole('combobox', { name: t.invite.people });
   expect([code.closest('details'), limit.closest('details')]).toEqual([null, null]);
   expect(limit.textContent).toBe('50 people');
-  screen.getByText(t.mailbox.invite.trustWithoutTeaser);
+  screen.getByText(t.mailbox.invite.trustWithoutPreview);
   await press(t.invite.copy);
   expect(asked(fake, 'copyText')).toMatchObject([
     { args: { text: `Join “Choir” in Lockstep, on your phone or computer:\n\n${onSite}` } },

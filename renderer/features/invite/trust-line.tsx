@@ -1,4 +1,4 @@
-/** Tells the inviter what access the link gives, and offers a welcome if the invite's teaser is empty. */
+/** Tells the inviter what access the link gives, and offers a welcome if the invite's preview is empty. */
 import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -27,7 +27,7 @@ export function TrustLine(props: {
   const { link, outcome } = props;
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
   const offersWelcome =
-    useChat(({ status }) => mayEditInfo(status) && !hasTeaser(status)) && isMailLink(link);
+    useChat(({ status }) => mayEditInfo(status) && !hasInvitePreview(status)) && isMailLink(link);
   const [isWriting, setWriting] = useState(false);
   const line = useRef<HTMLParagraphElement>(null);
   // Saving removes the button, so the focus returns to the invite dialog.
@@ -38,7 +38,7 @@ export function TrustLine(props: {
   return (
     <>
       <p ref={line} className="field-hint" role={outcome === undefined ? undefined : 'status'}>
-        {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutTeaser : trustLineFor(link))}
+        {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
       </p>
       {offersWelcome && <WelcomeButton onWrite={() => setWriting(true)} />}
       {isWriting && group !== undefined && (
@@ -78,7 +78,7 @@ function founderMessageIn(state: ChatState): TextRow | null {
   return isOnlyMember ? lastEditableMessage(state) : null;
 }
 
-function hasTeaser(status: PeerStatus | null): boolean {
+function hasInvitePreview(status: PeerStatus | null): boolean {
   return status?.description !== undefined || (status?.pins ?? []).length > 0;
 }
 

@@ -28,7 +28,7 @@ import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online
 import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
-import { GroupTeaser } from './group-teaser.tsx';
+import { InvitePreviewList } from './invite-preview-list.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
 
@@ -58,7 +58,9 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <div className="joining">
             <div className="joining-column">
               {!isByMail && <Explanation phase={phase} />}
-              {phase.teaser && phase.mail !== 'refused' && <GroupTeaser teaser={phase.teaser} />}
+              {phase.preview && phase.mail !== 'refused' && (
+                <InvitePreviewList preview={phase.preview} />
+              )}
               <EarlyMessages />
               {isByMail && <NextStep phase={phase} />}
             </div>

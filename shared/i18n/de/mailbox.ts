@@ -107,7 +107,7 @@ export const mailbox = {
         'Sie können sofort schreiben und sehen den Chat, sobald ein Mitglied Lockstep öffnet.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
-      trustWithoutTeaser: 'Wer den Link hat, kann beitreten und alles lesen.',
+      trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
       pinWelcome: (text) => `„${text}“ für wartende Gäste anheften`,
       addPhone: 'Handy hinzufügen und sie von dort hereinlassen',

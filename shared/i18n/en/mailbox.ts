@@ -107,7 +107,7 @@ export const mailbox = {
       anyTime: 'They can write at once, and see the chat when a member next opens Lockstep.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
-      trustWithoutTeaser: 'Whoever has the link can join and read everything.',
+      trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
       pinWelcome: (text: string) => `Pin “${text}” for waiting guests`,
       addPhone: 'Add your phone, and let them in from there',

@@ -20,7 +20,7 @@ export class JoinProgress {
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
   #mail: MailRequestState = null;
-  #teaser: JoiningPhase['teaser'];
+  #preview: JoiningPhase['preview'];
 
   constructor(params: OpenParams) {
     this.#params = params;
@@ -28,19 +28,19 @@ export class JoinProgress {
 
   get phase(): JoiningPhase {
     const { inviteLink, target } = this.#params;
-    const [mail, teaser] = [this.#mail, this.#teaser];
+    const [mail, preview] = [this.#mail, this.#preview];
     const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
     // While the request goes by mail, unreachable members are no obstacle.
     const progress =
-      mail === null ? this.#obstacle : { notice: null, mail, ...(teaser && { teaser }) };
+      mail === null ? this.#obstacle : { notice: null, mail, ...(preview && { preview }) };
     return { kind: 'joining', target, ...invited, ...(this.#ban ?? progress) };
   }
 
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
-    const [mail, teaser] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-    if (mail === this.#mail && teaser === this.#teaser) return false;
-    [this.#mail, this.#teaser] = [mail, teaser];
+    const [mail, preview] = [mailRequestStateOf(mailbox), mailbox?.teaser];
+    if (mail === this.#mail && preview === this.#preview) return false;
+    [this.#mail, this.#preview] = [mail, preview];
     return true;
   }
 

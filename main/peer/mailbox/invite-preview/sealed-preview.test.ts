@@ -3,26 +3,28 @@ import { DESCRIPTION_LENGTH_MAX, PINS_MAX } from '../../../../shared/group-info/
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
 import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
-import { openTeaser, sealTeaser } from './sealed-teaser.ts';
+import { openInvitePreview, sealInvitePreview } from './sealed-preview.ts';
 
 const ada = createIdentity();
 const newTicket = () => ticketOf(ada, createInvite(ada, { until: 0, uses: 50 }));
-const teaser = { description: 'Tuesdays at 7', pins: [{ author: 'Zoë', text: 'Bring 🎼' }] };
+const preview = { description: 'Tuesdays at 7', pins: [{ author: 'Zoë', text: 'Bring 🎼' }] };
 const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
-const doorbell = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
-const dated = { teaser, doorbell, writtenAt: 1_000 };
+const joinPush = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
+const dated = { preview, joinPush, writtenAt: 1_000 };
 
 test('opens with its own invite only', () => {
   const [ticket, other] = [newTicket(), newTicket()];
-  const { content, tag } = sealTeaser(dated, ticket, ada);
-  expect(openTeaser(content, ticket)).toEqual(dated);
-  expect(openTeaser(content, other)).toBeNull();
-  expect(sealTeaser(dated, other, ada).tag).not.toBe(tag);
+  const { content, tag } = sealInvitePreview(dated, ticket, ada);
+  expect(openInvitePreview(content, ticket)).toEqual(dated);
+  expect(openInvitePreview(content, other)).toBeNull();
+  expect(sealInvitePreview(dated, other, ada).tag).not.toBe(tag);
 });
 
 test('another holder of the link can’t write one', () => {
   const ticket = newTicket();
-  expect(openTeaser(sealTeaser(dated, ticket, createIdentity()).content, ticket)).toBeNull();
+  expect(
+    openInvitePreview(sealInvitePreview(dated, ticket, createIdentity()).content, ticket),
+  ).toBeNull();
 });
 
 test('the largest keeps the description and the latest pins, at the size of the smallest', () => {
@@ -32,10 +34,10 @@ test('the largest keeps the description and the latest pins, at the size of the 
     author: `${n}`,
     text: 'x'.repeat(60_000),
   }));
-  const { content } = sealTeaser({ ...dated, teaser: { description, pins } }, ticket, ada);
-  expect(content.length).toBe(sealTeaser(dated, ticket, ada).content.length);
+  const { content } = sealInvitePreview({ ...dated, preview: { description, pins } }, ticket, ada);
+  expect(content.length).toBe(sealInvitePreview(dated, ticket, ada).content.length);
   expect(content.length).toBeLessThan(ITEM_BYTES_MAX);
-  expect(openTeaser(content, ticket)?.teaser).toEqual({
+  expect(openInvitePreview(content, ticket)?.preview).toEqual({
     description,
     pins: pins.slice(0, 11).map(({ author }) => ({ author, text: `${'x'.repeat(999)}…` })),
   });

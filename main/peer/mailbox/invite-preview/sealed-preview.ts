@@ -1,10 +1,14 @@
 /**
- * A teaser on a relay. Tag and keys derive from the invite's private key, so only holders of the link can find and open it, and
+ * A preview on a relay. Tag and keys derive from the invite's private key, so only holders of the link can find and open it, and
  * no member fetches it. The inviter's signature keeps one holder from forging it for the others.
  *
- *     secretbox of (signature 64 · teaser)
+ *     secretbox of (signature 64 · preview)
  */
-import { type DatedTeaser, decodeTeaser, encodeTeaser } from '../../../../shared/mailbox/teaser.ts';
+import {
+  type DatedInvitePreview,
+  decodeInvitePreview,
+  encodeInvitePreview,
+} from '../../../../shared/mailbox/invite-preview.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../bytes.ts';
 import { hmac, type Identity, SIGNATURE_BYTES, verifySignature } from '../../keys/identity.ts';
@@ -20,22 +24,26 @@ function signedBytes({ invite }: Ticket, encoded: Uint8Array): Uint8Array {
   return concatBytes(encodeUtf8('lockstep teaser\0'), bytesOfHex(invite.key), encoded);
 }
 
-export function teaserTagOf(ticket: Ticket): string {
+export function invitePreviewTagOf(ticket: Ticket): string {
   return hexOf(derive(ticket, 'tag'));
 }
 
-export function sealTeaser(dated: DatedTeaser, ticket: Ticket, inviter: Identity): OutgoingItem {
-  const encoded = encodeTeaser(dated);
+export function sealInvitePreview(
+  dated: DatedInvitePreview,
+  ticket: Ticket,
+  inviter: Identity,
+): OutgoingItem {
+  const encoded = encodeInvitePreview(dated);
   const signed = concatBytes(inviter.sign(signedBytes(ticket, encoded)), encoded);
   return {
     signer: derive(ticket, 'signer'),
-    tag: teaserTagOf(ticket),
+    tag: invitePreviewTagOf(ticket),
     content: sealWithKey(derive(ticket, 'key'), signed),
   };
 }
 
 /** Null unless the invite's maker has signed it for this invite. */
-export function openTeaser(sealed: Uint8Array, ticket: Ticket): DatedTeaser | null {
+export function openInvitePreview(sealed: Uint8Array, ticket: Ticket): DatedInvitePreview | null {
   const opened = openWithKey(derive(ticket, 'key'), sealed);
   if (opened === null || opened.length < SIGNATURE_BYTES) return null;
   const [signature, encoded] = [
@@ -43,6 +51,6 @@ export function openTeaser(sealed: Uint8Array, ticket: Ticket): DatedTeaser | nu
     opened.subarray(SIGNATURE_BYTES),
   ];
   return verifySignature(ticket.invite.maker, signedBytes(ticket, encoded), signature)
-    ? decodeTeaser(encoded)
+    ? decodeInvitePreview(encoded)
     : null;
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseInvite } from '../../keys/invite.ts';
 import { finalAt, linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
-import { teaserTagOf } from '../teaser/sealed-teaser.ts';
+import { invitePreviewTagOf } from '../invite-preview/sealed-preview.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
 
 async function choir() {
@@ -10,7 +10,7 @@ async function choir() {
   const ada = world.person(2, 'Ada');
   const host = await ada.startAndRead();
   const invite = await linkOf(host);
-  const tag = teaserTagOf(valueOf(parseInvite(invite)).ticket);
+  const tag = invitePreviewTagOf(valueOf(parseInvite(invite)).ticket);
   const posts = () => world.events.filter(({ tags }) => tags.flat().includes(tag)).length;
   const pin = async (text) => {
     const message = await finalAt(host, host.messages.sendText({ text }));

@@ -2,14 +2,18 @@
 import { Info, type LucideIcon, Pin } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Teaser } from '../../../shared/mailbox/teaser.ts';
+import type { InvitePreview } from '../../../shared/mailbox/invite-preview.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { MessageText } from '../../text/message-text.tsx';
-import './group-teaser.css';
+import './invite-preview-list.css';
 
-export function GroupTeaser({ teaser: { description, pins } }: { readonly teaser: Teaser }) {
+export function InvitePreviewList({
+  preview: { description, pins },
+}: {
+  readonly preview: InvitePreview;
+}) {
   return (
-    <ul className="teaser" aria-label={t.groupInfo.title}>
+    <ul className="invite-preview" aria-label={t.groupInfo.title}>
       {description !== '' && <Item Icon={Info} head={t.groupInfo.description} text={description} />}
       {pins.map(({ author, text }, at) => (
         <Item key={at} Icon={Pin} head={sanitizeLine(author)} text={text} />
@@ -23,7 +27,7 @@ function Item(props: { readonly Icon: LucideIcon; readonly head: string; readonl
   const [isUnfolded, setUnfolded] = useState(false);
   return (
     <li>
-      <p className="teaser-head">
+      <p className="invite-preview-head">
         <Icon size={14} aria-hidden />
         <bdi>{head}</bdi>
       </p>

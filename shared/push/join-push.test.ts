@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../durations.ts';
-import { doorbellPush, tokenExpiries } from './doorbell.ts';
+import { authorizeJoinPush, tokenExpiries } from './join-push.ts';
 
 const MADE_AT = 1_000 * DAY_MS + 1_234_567;
 
@@ -9,7 +9,7 @@ function tokenAt(inviteUntil: number, now: number): number | null {
     expiresAt,
     authorization: String(expiresAt),
   }));
-  const push = doorbellPush({ endpoint: '', topic: '', body: '', tokens }, now);
+  const push = authorizeJoinPush({ endpoint: '', topic: '', body: '', tokens }, now);
   return push === null ? null : Number(push.authorization);
 }
 

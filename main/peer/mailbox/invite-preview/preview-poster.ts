@@ -1,6 +1,9 @@
-/** The inviter's side of teasers: keeps a current one on the relays for each of this device's open invites. */
+/** The inviter's side of previews: keeps a current one on the relays for each of this device's open invites. */
 import { DAY_MS } from '../../../../shared/durations.ts';
-import { isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
+import {
+  isEmptyInvitePreview,
+  type InvitePreview,
+} from '../../../../shared/mailbox/invite-preview.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
@@ -14,21 +17,21 @@ import type { DetachedMessages } from '../../replica-host/recent/detached-messag
 import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
 import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
-import type { Doorbells } from '../ringing.ts';
+import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
-import { sealTeaser } from './sealed-teaser.ts';
+import { sealInvitePreview } from './sealed-preview.ts';
 
-/** The newest invites get a teaser. Each costs a token of the relays' rate limit for every change. */
+/** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */
 const INVITES_MAX = 4;
-/** Relays forget, so an unchanged teaser is posted again after this long. */
+/** Relays forget, so an unchanged preview is posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
 /** After this long, the next `wake` also checks the pinned messages for edits, and retries a failed post. */
 const CHECK_MS = 60_000;
 
-export interface TeaserPosterDeps extends HighlightDeps {
+export interface InvitePreviewPosterDeps extends HighlightDeps {
   readonly core: Pick<CoreRunner, 'replica'>;
   readonly detached: Pick<DetachedMessages, 'all'>;
-  readonly doorbells: Omit<Doorbells, 'ring'>;
+  readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly identity: Identity;
   readonly relays: Pick<Relays, 'post'>;
   readonly roster: Pick<MailRoster, 'relays'>;
@@ -37,14 +40,14 @@ export interface TeaserPosterDeps extends HighlightDeps {
 
 type OwnInvite = InviteState & { readonly nonce: Uint8Array };
 
-export class TeaserPoster {
-  readonly #deps: TeaserPosterDeps;
+export class InvitePreviewPoster {
+  readonly #deps: InvitePreviewPosterDeps;
   readonly #abort = new AbortController();
   #updating: Promise<void> = Promise.resolve();
   #isUpdateQueued = false;
   #checked = { outline: '', at: -Infinity };
 
-  constructor(deps: TeaserPosterDeps) {
+  constructor(deps: InvitePreviewPosterDeps) {
     this.#deps = deps;
   }
 
@@ -52,14 +55,14 @@ export class TeaserPoster {
   wake(): void {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
-    const doorbell = invites.length === 0 ? null : this.#deps.doorbells.source();
-    const outline = JSON.stringify([invites, description, pins, doorbell]);
+    const joinPush = invites.length === 0 ? null : this.#deps.joinPushes.source();
+    const outline = JSON.stringify([invites, description, pins, joinPush]);
     if (outline === this.#checked.outline && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { outline, at: monotonicNow() };
     void this.flush();
   }
 
-  /** Resolves once all teasers are current, or their posts have failed. */
+  /** Resolves once all previews are current, or their posts have failed. */
   flush(): Promise<void> {
     if (this.#isUpdateQueued) return this.#updating;
     this.#isUpdateQueued = true;
@@ -86,43 +89,45 @@ export class TeaserPoster {
     return this.#ownInvites.filter((one) => isInviteUsable(one, wall)).slice(-INVITES_MAX);
   }
 
-  /** The used-up invites whose teaser may still have a doorbell. Their links don't show that they have ended. */
+  /** The used-up invites whose preview may still have a join push. Their links don't show that they have ended. */
   get #usedUp(): readonly OwnInvite[] {
-    const { doorbells, roster, state } = this.#deps;
-    if (roster.relays.length === 0 || doorbells.source() === null) return [];
+    const { joinPushes, roster, state } = this.#deps;
+    if (roster.relays.length === 0 || joinPushes.source() === null) return [];
     return this.#ownInvites.filter(
       ({ key, used, uses }) => key in state.data.teasers && uses !== 0 && used >= uses,
     );
   }
 
   async #update(): Promise<void> {
-    const { teasers } = this.#deps.state.data;
+    const previews = this.#deps.state.data.teasers;
     const [invites, usedUp] = [this.#invites, this.#usedUp];
-    for (const key of Object.keys(teasers))
+    for (const key of Object.keys(previews))
       if (![...invites, ...usedUp].some((one) => one.key === key))
-        Reflect.deleteProperty(teasers, key);
+        Reflect.deleteProperty(previews, key);
     await Promise.all([this.#renew(invites), ...usedUp.map((one) => this.#post(one, null))]);
   }
 
   async #renew(invites: readonly OwnInvite[]): Promise<void> {
-    const { doorbells, identity, roster, state } = this.#deps;
-    const { teasers } = state.data;
-    const teaser =
+    const { joinPushes, identity, roster, state } = this.#deps;
+    const previews = state.data.teasers;
+    const preview =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
-    if (teaser === null) return;
-    const doorbell = doorbells.source();
+    if (preview === null) return;
+    const joinPush = joinPushes.source();
     // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
-    const digest = hexOf(hmac(identity.privateKey, encodeUtf8(JSON.stringify([teaser, doorbell]))));
+    const digest = hexOf(
+      hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, joinPush]))),
+    );
     const isDue = ({ key }: OwnInvite): boolean => {
-      const posted = teasers[key];
-      if (posted === undefined) return !isEmptyTeaser(teaser) || doorbell !== null;
+      const posted = previews[key];
+      if (posted === undefined) return !isEmptyInvitePreview(preview) || joinPush !== null;
       return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
     };
-    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, { teaser, digest })));
+    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, { preview, digest })));
   }
 
   /** Null before the replica runs. */
-  async #compose(): Promise<Teaser | null> {
+  async #compose(): Promise<InvitePreview | null> {
     const { core, detached, status } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return null;
@@ -131,16 +136,16 @@ export class TeaserPoster {
     return { description: status.current().description?.text ?? '', pins };
   }
 
-  /** Null withdraws the teaser: it posts an empty one without a doorbell. */
+  /** Null withdraws the preview: it posts an empty one without a join push. */
   async #post(
     invite: OwnInvite,
-    content: { teaser: Teaser; digest: string } | null,
+    content: { preview: InvitePreview; digest: string } | null,
   ): Promise<void> {
-    const { doorbells, identity, relays, roster, state } = this.#deps;
+    const { joinPushes, identity, relays, roster, state } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
     const writtenAt = Math.max(wallNow(), (state.data.teasers[invite.key]?.writtenAt ?? 0) + 1);
-    const teaser = content?.teaser ?? { description: '', pins: [] };
-    const dated = { teaser, doorbell: content && doorbells.make(invite.until), writtenAt };
+    const preview = content?.preview ?? { description: '', pins: [] };
+    const dated = { preview, joinPush: content && joinPushes.make(invite.until), writtenAt };
     const result = await relays.post({
       relays: roster.relays,
       priority: () => 'receipt',
@@ -149,7 +154,7 @@ export class TeaserPoster {
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
           content === null || this.#invites.some(({ key }) => key === invite.key)
-            ? sealTeaser(dated, ticketOf(identity, invite), identity)
+            ? sealInvitePreview(dated, ticketOf(identity, invite), identity)
             : null,
         ),
     });

@@ -1,5 +1,5 @@
 /**
- * A doorbell: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell the inviter's
+ * A join push: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell the inviter's
  * phone that a join request is waiting. It contains none of the subscription's keys, so its holder can neither change the text nor send
  * it after the tokens have expired.
  */
@@ -9,18 +9,18 @@ import type { SealedPush } from './transport.ts';
 /** A push service accepts a VAPID token only in the 24 hours before its expiry. This step leaves three hours for a wrong clock. */
 const TOKEN_STEP_MS = 18 * HOUR_MS;
 const CLOCK_ERROR_MS = 3 * HOUR_MS;
-/** The doorbell of an invite that never expires works for this long. The inviter's app renews it. */
+/** The join push of an invite that never expires works for this long. The inviter's app renews it. */
 const LIFETIME_MS = 7 * DAY_MS;
 
-export interface DoorbellToken {
+export interface JoinPushToken {
   /** Milliseconds since 1970. */
   readonly expiresAt: number;
   readonly authorization: SealedPush['authorization'];
 }
 
-export interface Doorbell extends Omit<SealedPush, 'authorization'> {
+export interface JoinPush extends Omit<SealedPush, 'authorization'> {
   /** By expiry. */
-  readonly tokens: readonly DoorbellToken[];
+  readonly tokens: readonly JoinPushToken[];
 }
 
 /**
@@ -37,7 +37,7 @@ export function tokenExpiries(now: number, inviteUntil: number): readonly number
 }
 
 /** Null once the tokens have run out. */
-export function doorbellPush({ tokens, ...push }: Doorbell, now: number): SealedPush | null {
+export function authorizeJoinPush({ tokens, ...push }: JoinPush, now: number): SealedPush | null {
   const token = tokens.find(({ expiresAt }) => expiresAt > now + CLOCK_ERROR_MS);
   return token === undefined ? null : { ...push, authorization: token.authorization };
 }

@@ -1,25 +1,33 @@
-/** The joining peer's subscription to its invite's teaser. Nothing is stored, so each run reads it again. */
+/** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
 import { isRelayOut } from '../../../../shared/mailbox/status.ts';
-import { type DatedTeaser, isEmptyTeaser, type Teaser } from '../../../../shared/mailbox/teaser.ts';
-import type { Doorbell } from '../../../../shared/push/doorbell.ts';
+import {
+  type DatedInvitePreview,
+  isEmptyInvitePreview,
+  type InvitePreview,
+} from '../../../../shared/mailbox/invite-preview.ts';
+import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
-import { openTeaser, teaserTagOf } from './sealed-teaser.ts';
+import { openInvitePreview, invitePreviewTagOf } from './sealed-preview.ts';
 
-export class TeaserReader {
+export class InvitePreviewReader {
   readonly #subscription: RelaySubscription;
   #onRead: (() => void) | undefined;
   readonly #read = new Promise<void>((resolve) => {
     this.#onRead = resolve;
   });
-  #latest: DatedTeaser | null = null;
+  #latest: DatedInvitePreview | null = null;
 
   constructor(
     relays: Pick<Relays, 'statusOf' | 'subscribe'>,
     invite: ParsedInviteLink,
     onChange: () => void,
   ) {
-    const filter = { relays: invite.relays ?? [], authors: [], tags: [teaserTagOf(invite.ticket)] };
+    const filter = {
+      relays: invite.relays ?? [],
+      authors: [],
+      tags: [invitePreviewTagOf(invite.ticket)],
+    };
     const synced = new Set<string>();
     const isDone = (relay: string): boolean =>
       synced.has(relay) || isRelayOut(relays.statusOf(relay));
@@ -30,7 +38,7 @@ export class TeaserReader {
     this.#subscription = relays.subscribe(filter, {
       since: () => 0,
       item: ({ content }) => {
-        const dated = openTeaser(content, invite.ticket);
+        const dated = openInvitePreview(content, invite.ticket);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;
         this.#latest = dated;
         onChange();
@@ -45,19 +53,19 @@ export class TeaserReader {
     check();
   }
 
-  /** Resolves once a relay has been read and there is a teaser, or no relay is left to read. */
+  /** Resolves once a relay has been read and there is a preview, or no relay is left to read. */
   whenRead(): Promise<void> {
     return this.#read;
   }
 
   /** Null while there is nothing to show. */
-  get teaser(): Teaser | null {
-    const teaser = this.#latest?.teaser;
-    return teaser === undefined || isEmptyTeaser(teaser) ? null : teaser;
+  get preview(): InvitePreview | null {
+    const preview = this.#latest?.preview;
+    return preview === undefined || isEmptyInvitePreview(preview) ? null : preview;
   }
 
-  get doorbell(): Doorbell | null {
-    return this.#latest?.doorbell ?? null;
+  get joinPush(): JoinPush | null {
+    return this.#latest?.joinPush ?? null;
   }
 
   close(): void {

@@ -1,29 +1,34 @@
 /**
- * Builds and sends doorbells: prepared push notifications that tell an inviter's phone that a join request is waiting. The inviter puts
- * one into the invite's teaser, and the joining peer sends it.
+ * Builds and sends join pushes: prepared push notifications that tell an inviter's phone that a join request is waiting. The inviter puts
+ * one into the invite's preview, and the joining peer sends it.
  */
-import { type Doorbell, tokenExpiries } from '../../../shared/push/doorbell.ts';
+import { type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { base64UrlOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import type { Doorbells } from '../mailbox/ringing.ts';
+import type { JoinPushes } from '../mailbox/ringing.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 import type { Subscribers, SubscribersDeps } from './subscribers.ts';
 import type { WebPushClient } from './web-push-client.ts';
 
-/** The Web Push topic of doorbells: an undelivered doorbell push is replaced by the next one, and by no other push. */
+/** The Web Push topic of join pushes: an undelivered join push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
-export interface DoorbellsDeps extends Pick<SubscribersDeps, 'group' | 'status'> {
+export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'status'> {
   readonly client: Pick<WebPushClient, 'ring'> | null;
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
 
-export function createDoorbells({ client, group, status, subscribers }: DoorbellsDeps): Doorbells {
+export function createJoinPushes({
+  client,
+  group,
+  status,
+  subscribers,
+}: JoinPushesDeps): JoinPushes {
   /**
-   * The subscription of the first of the user's phones that wants a doorbell. Any of them can admit a joining peer, even with an invite
+   * The subscription of the first of the user's phones that wants a join push. Any of them can admit a joining peer, even with an invite
    * that the user's computer has made.
    */
   function ownSubscription(): Subscription | null {
@@ -46,12 +51,12 @@ export function createDoorbells({ client, group, status, subscribers }: Doorbell
       const subscription = ownSubscription();
       return subscription && seal(subscription, status.current().groupName, inviteUntil);
     },
-    ring: async (doorbell) => (await client?.ring(doorbell)) === true,
+    ring: async (joinPush) => (await client?.ring(joinPush)) === true,
   };
 }
 
 /** Null if an address or a key is invalid. */
-function seal(subscription: Subscription, groupName: string, inviteUntil: number): Doorbell | null {
+function seal(subscription: Subscription, groupName: string, inviteUntil: number): JoinPush | null {
   const { navigate, target, waiting = '' } = subscription;
   const [aud, sub] = [originOf(target.endpoint), originOf(navigate)];
   if (aud === null || sub === null) return null;
