@@ -11,8 +11,8 @@ import { RecordWriter, type RecordRequest } from '../main/peer/record/record-wri
 import { ViewDatabase } from '../main/peer/view/view-database.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
-import { FILING, TEXT } from '../shared/record/record.ts';
-import { encodeFiling } from '../shared/record/topic.ts';
+import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record.ts';
+import { encodeTopicAssignment } from '../shared/record/topic.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { percentilesOf } from './measure.ts';
 
@@ -49,7 +49,7 @@ function build(folder: string): void {
       (_, i): RecordRequest[] => {
         const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
         return [
-          { sentAt, type: FILING, content: encodeFiling({ topic }) },
+          { sentAt, type: TOPIC_ASSIGNMENT, content: encodeTopicAssignment({ topic }) },
           {
             sentAt,
             type: TEXT,

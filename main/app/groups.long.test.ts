@@ -11,12 +11,12 @@ import { encodeText, type Text } from '../../shared/record/contents.ts';
 import {
   DELETION,
   encodeDeletion,
-  FILING,
+  TOPIC_ASSIGNMENT,
   GROUP_NAME,
   REFERRING_TEXT,
 } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
-import { encodeFiling } from '../../shared/record/topic.ts';
+import { encodeTopicAssignment } from '../../shared/record/topic.ts';
 import { ok } from '../../shared/result.ts';
 import type { Correction } from '../../shared/view/changes.ts';
 import { markFolderForDeletion } from '../peer/groups/group-folders.ts';
@@ -812,21 +812,21 @@ describe('an open group', () => {
     node.status = (commit) => ({ ...statusAt(commit), topics });
     const group = manager.get(await openGroup());
     await group?.readState.muteTopic({ topic: food, isMuted: true });
-    const filed = [trip, food].flatMap((topic, i) => {
-      const filing = entryAt(2 * i + 1, {
+    const assigned = [trip, food].flatMap((topic, i) => {
+      const assignment = entryAt(2 * i + 1, {
         author: keyOf(2),
-        body: unsigned(FILING, encodeFiling({ topic })),
+        body: unsigned(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic })),
       });
-      return [filing, entryAt(2 * i + 2, { author: keyOf(2), after: filing.id })];
+      return [assignment, entryAt(2 * i + 2, { author: keyOf(2), after: assignment.id })];
     });
-    node.finalise(filed);
+    node.finalise(assigned);
     await vi.waitFor(() =>
       expect(group?.card()).toMatchObject({
         unread: 1,
         topics: { unread: { [trip]: 1, [food]: 1 } },
       }),
     );
-    expect(news.map(({ message }) => message)).toEqual([filed[1]?.id]);
+    expect(news.map(({ message }) => message)).toEqual([assigned[1]?.id]);
     await group?.readState.showTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,

@@ -19,7 +19,7 @@ import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
-import { type Filings, topicOf } from '../../shared/record/topic.ts';
+import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { Topics } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
@@ -143,14 +143,18 @@ class MembersFromLog {
 
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */
   applyPending(pending: readonly PendingMessage[]): readonly PendingMessage[] {
-    const filings: Filings = {};
+    const topicAssignments: TopicAssignments = {};
     return orderDecodedBacklog(pending, { self: '', now: Infinity }).map((given) => {
       // Messages read from disk have their device as `author`; a running peer has already mapped it to its person.
       const device = given.device ?? given.author;
       const key = this.#roster.personOf(given.author);
       const message = { ...given, author: key, device };
       const { payload } = message;
-      const topic = topicOf(filings, message, payload.kind === 'filing' ? payload.topic : null);
+      const topic = topicOf(
+        topicAssignments,
+        message,
+        payload.kind === 'topic-assignment' ? payload.topic : null,
+      );
       if (payload.kind === 'member-name') {
         this.#pendingNames.set(key, payload.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });

@@ -72,12 +72,12 @@ describe('the order of a backlog', () => {
     expect(order(item(4, 2, 30, admission), ...admin)).toEqual([1, 2, 3, 4]);
   });
 
-  test('keeps a filing directly before its message, and behind its topic', () => {
+  test('keeps a topic assignment directly before its message, and behind its topic', () => {
     const opening = item(4, 3, 40, {
       payload: { kind: 'topic', verb: 'open', topic: 't', name: 'T' },
     });
-    const filing = item(1, 1, 10, { payload: { kind: 'filing', topic: 't' } });
-    expect(order(filing, item(2, 2, 45), item(3, 1, 50, { after: 1 }), opening)).toEqual([
+    const assignment = item(1, 1, 10, { payload: { kind: 'topic-assignment', topic: 't' } });
+    expect(order(assignment, item(2, 2, 45), item(3, 1, 50, { after: 1 }), opening)).toEqual([
       4, 2, 1, 3,
     ]);
   });
@@ -92,7 +92,7 @@ describe('the order of a backlog', () => {
       const items = rows.map(([author, sentAt, target, kind], i) => {
         const payload = [
           { ...TEXT, re: idOf(target) },
-          { kind: 'filing', topic: 't' },
+          { kind: 'topic-assignment', topic: 't' },
           { kind: 'closing', message: idOf(target) },
         ][kind];
         const made = item(i + 1, author, sentAt, { after: last.get(author) ?? null, payload });

@@ -31,7 +31,7 @@ export interface BacklogItem {
   readonly payload: Payload;
 }
 
-/** A vertex of the dependency graph: one message, or a filing record (which assigns a topic) together with the message that it files. */
+/** A vertex of the dependency graph: one message, or a topic assignment together with its message. */
 interface Vertex<Item> {
   readonly items: Item[];
   isUrgent: boolean;
@@ -114,8 +114,8 @@ function predecessorsOf<Item extends BacklogItem>(
 }
 
 /**
- * Maps each message to its vertex; a filing shares the vertex of the message that follows it. Sort times are capped: a message whose
- * timestamp was too far ahead for this device's hybrid clock to follow still sorts before the next message that this device wrote.
+ * Maps each message to its vertex; a topic assignment shares the vertex of the message that follows it. Sort times are capped: a message
+ * whose timestamp was too far ahead for this device's hybrid clock to follow still sorts before the next message that this device wrote.
  */
 function verticesOf<Item extends BacklogItem>(
   items: readonly Item[],
@@ -142,8 +142,9 @@ function verticesOf<Item extends BacklogItem>(
   }
   for (const [item, before] of predecessors) {
     const vertex = vertices.get(item);
-    const isFiled = before.payload.kind === 'filing' && item.payload.kind !== 'filing';
-    if (vertex === undefined || !isFiled || vertices.get(before)?.items.length !== 1) continue;
+    const isAssigned =
+      before.payload.kind === 'topic-assignment' && item.payload.kind !== 'topic-assignment';
+    if (vertex === undefined || !isAssigned || vertices.get(before)?.items.length !== 1) continue;
     vertex.items.unshift(before);
     vertices.set(before, vertex);
   }
@@ -228,7 +229,11 @@ function* neededBy({ author, device = author, payload }: BacklogItem): Generator
   if (kind === 'revocation') yield `invite ${payload.invite}`;
   if (kind === 'removal' || kind === 'retirement' || kind === 'appointment')
     yield `member ${payload.who}`;
-  if (kind === 'filing' || kind === 'move' || (kind === 'topic' && payload.verb !== 'open'))
+  if (
+    kind === 'topic-assignment' ||
+    kind === 'move' ||
+    (kind === 'topic' && payload.verb !== 'open')
+  )
     yield `topic ${payload.topic}`;
   const isByAdmin = 'asAdmin' in payload ? payload.asAdmin : BY_ADMINS.has(kind);
   if (isByAdmin) yield `admin ${author}`;

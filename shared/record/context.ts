@@ -31,7 +31,6 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
   edit: null,
   erased: null,
   features: null,
-  filing: null,
   'group-info': null,
   hiding: null,
   learner: null,
@@ -44,6 +43,7 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
   'reduced-picture': null,
   revocation: null,
   text: null,
+  'topic-assignment': null,
   unknown: null,
   void: null,
 };

@@ -92,7 +92,7 @@ import {
   FEATURES,
   FILE,
   FILE_SERVERS,
-  FILING,
+  TOPIC_ASSIGNMENT,
   GROUP_INFO,
   GROUP_NAME,
   HIDING,
@@ -123,10 +123,10 @@ import {
   TOPIC,
 } from './record.ts';
 import {
-  decodeFiling,
+  decodeTopicAssignment,
   decodeMove,
   decodeTopicAction,
-  type Filing,
+  type TopicAssignment,
   type Move,
   type TopicAction,
 } from './topic.ts';
@@ -149,7 +149,7 @@ export type Payload =
   | ({ readonly kind: 'option' } & AddedOption)
   /** Closes a list of the same author, or, with `asAdmin`, any list. */
   | ({ readonly kind: 'closing'; readonly asAdmin: boolean } & Closing)
-  | ({ readonly kind: 'filing' } & Filing)
+  | ({ readonly kind: 'topic-assignment' } & TopicAssignment)
   /** Moves a message of the same author to another topic, or any message if the author is an admin. */
   | ({ readonly kind: 'move'; readonly asAdmin: boolean } & Move)
   | ({ readonly kind: 'topic' } & TopicAction)
@@ -285,8 +285,8 @@ function decodePayload(bytes: Uint8Array): Payload {
       const closing = decodeClosing(content);
       return as('closing', closing && { ...closing, asAdmin: type === ADMIN_CLOSING });
     }
-    case FILING:
-      return as('filing', decodeFiling(content));
+    case TOPIC_ASSIGNMENT:
+      return as('topic-assignment', decodeTopicAssignment(content));
     case MOVE:
     case ADMIN_MOVE: {
       const move = decodeMove(content);
@@ -362,10 +362,10 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   }
 }
 
-/** The topic that a filing assigns to its author's next record; null for other record types. */
-export function filingIn(body: Uint8Array): TopicId | null {
-  const payload = body[0] === FILING ? payloadOf(body) : null;
-  return payload?.kind === 'filing' ? payload.topic : null;
+/** The topic that a topic assignment assigns to its author's next record; null for other record types. */
+export function assignedTopicIn(body: Uint8Array): TopicId | null {
+  const payload = body[0] === TOPIC_ASSIGNMENT ? payloadOf(body) : null;
+  return payload?.kind === 'topic-assignment' ? payload.topic : null;
 }
 
 function as<Kind extends string, Content extends object>(

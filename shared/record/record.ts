@@ -40,7 +40,7 @@ export const LINK_PREVIEW = 34;
 /** Adds an option to a list of the same author. */
 export const OPTION = 35;
 /** The author's next record belongs to a topic (topic.ts). */
-export const FILING = 36;
+export const TOPIC_ASSIGNMENT = 36;
 /** Moves a message of the same author to another topic. */
 export const MOVE = 37;
 /** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */

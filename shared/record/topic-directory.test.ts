@@ -1,10 +1,10 @@
-/** Permissions on topics, and which message a filing applies to. */
+/** Permissions on topics, and which message a topic assignment applies to. */
 import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record.ts';
 import { unsigned } from './testing/unsigned.ts';
-import { encodeTopicAction, type Filings, type TopicAction, topicOf } from './topic.ts';
+import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
 import { findTopicByName, Topics } from './topic-directory.ts';
 
 const topic = 'c0ffee00c0ffee00';
@@ -92,10 +92,14 @@ test('topic lookup ignores case, spacing and invisible characters', () => {
   expect(findTopicByName([known], 'Hütte')).toBeUndefined();
 });
 
-test("a filing applies to its author's next record, if that names it as its predecessor", () => {
-  const filings: Filings = {};
-  const take = (n: number, author: number, after: number, filing: string | null = null) =>
-    topicOf(filings, { id: idOf(n), author: keyOf(author), after: idOf(after) }, filing);
+test("a topic assignment applies to its author's next record, if that names it as its predecessor", () => {
+  const topicAssignments: TopicAssignments = {};
+  const take = (n: number, author: number, after: number, assignedTopic: string | null = null) =>
+    topicOf(
+      topicAssignments,
+      { id: idOf(n), author: keyOf(author), after: idOf(after) },
+      assignedTopic,
+    );
   take(2, BEN, 1, topic);
   expect([take(3, CLEO, 2), take(4, BEN, 2), take(5, BEN, 4)]).toEqual([
     undefined,
@@ -104,5 +108,5 @@ test("a filing applies to its author's next record, if that names it as its pred
   ]);
   take(6, BEN, 5, topic);
   expect(take(7, BEN, 5)).toBeUndefined();
-  expect(filings).toEqual({});
+  expect(topicAssignments).toEqual({});
 });

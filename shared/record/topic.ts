@@ -1,12 +1,12 @@
 /**
  * Encodings of topic records. A message in a topic is an ordinary text, which every version can show. A separate record
- * before it, a *filing*, names the topic.
+ * before it, a *topic assignment*, names the topic.
  *
- *     a filing    topic 8
+ *     assignment  topic 8
  *     a move      message 16 · (topic 8)
  *     an action   topic 8 · verb 1 · (name)
  *
- * The filing comes first so that a message never appears without its topic.
+ * The topic assignment comes first so that a message never appears without its topic.
  */
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
@@ -19,7 +19,7 @@ export const TOPIC_ID_BYTES = 8;
 const VERBS = ['open', 'rename', 'close', 'reopen'] as const;
 
 /** The author's next record belongs to this topic. */
-export interface Filing {
+export interface TopicAssignment {
   readonly topic: TopicId;
 }
 
@@ -36,11 +36,11 @@ export type TopicAction = { readonly topic: TopicId } & (
   | { readonly verb: 'close' | 'reopen' }
 );
 
-/** Each author's latest record, if that record is a filing. Plain data, so that it can be persisted. */
-export type Filings = Record<PersonKey, Filing & { readonly id: MessageId }>;
+/** Each author's latest record, if that record is a topic assignment. Plain data, so that it can be persisted. */
+export type TopicAssignments = Record<PersonKey, TopicAssignment & { readonly id: MessageId }>;
 
 /** A record as {@link topicOf} needs it. */
-interface Filed {
+interface AuthoredRecord {
   readonly id: MessageId;
   readonly author: PersonKey;
   /** The id of the author's previous record; missing if unknown. */
@@ -50,17 +50,17 @@ interface Filed {
 }
 
 /**
- * Returns a record's topic; call it for each of an author's records in order. `filing` is the topic that the record
- * names, if it is a filing. A message's signature covers the previous record's id, so its filing cannot be forged.
+ * Returns a record's topic; call it for each of an author's records in order. `assignedTopic` is the topic that the record
+ * names, if it is a topic assignment. A message's signature covers the previous record's id, so its topic assignment cannot be forged.
  */
 export function topicOf(
-  filings: Filings,
-  { after, author: person, device: author = person, id }: Filed,
-  filing: TopicId | null,
+  topicAssignments: TopicAssignments,
+  { after, author: person, device: author = person, id }: AuthoredRecord,
+  assignedTopic: TopicId | null,
 ): TopicId | undefined {
-  const before = filings[author];
-  if (filing !== null) filings[author] = { id, topic: filing };
-  else if (before !== undefined) delete filings[author];
+  const before = topicAssignments[author];
+  if (assignedTopic !== null) topicAssignments[author] = { id, topic: assignedTopic };
+  else if (before !== undefined) delete topicAssignments[author];
   return after === undefined || after === before?.id ? before?.topic : undefined;
 }
 
@@ -76,14 +76,14 @@ export function topicIdIn(bytes: Uint8Array): TopicId {
   return Array.from(bytes.subarray(0, TOPIC_ID_BYTES), digits).join('');
 }
 
-export function encodeFiling({ topic }: Filing): Uint8Array {
+export function encodeTopicAssignment({ topic }: TopicAssignment): Uint8Array {
   writer.reset();
   writeTopic(topic);
   return writer.take();
 }
 
 /** Null if malformed. */
-export function decodeFiling(content: Uint8Array): Filing | null {
+export function decodeTopicAssignment(content: Uint8Array): TopicAssignment | null {
   return content.length === TOPIC_ID_BYTES ? { topic: topicIdIn(content) } : null;
 }
 

@@ -239,7 +239,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'file-servers':
       case 'blob-pointer':
       case 'browsers':
-      case 'filing':
+      case 'topic-assignment':
       case 'topic':
       case 'void':
         break;

@@ -8,9 +8,14 @@ import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { type Decisions, isRetiredAt, personAt } from '../record/decisions.ts';
-import { filingIn, type IsSigned, type Payload, verifiedPayloadOf } from '../record/payload.ts';
+import {
+  assignedTopicIn,
+  type IsSigned,
+  type Payload,
+  verifiedPayloadOf,
+} from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
-import { type Filings, topicOf } from '../record/topic.ts';
+import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { Place, ProtocolSummary, Row, RowContent } from './row.ts';
 
@@ -31,8 +36,8 @@ export interface ViewState {
   readonly people: Readonly<Record<PersonKey, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
-  /** Filings whose message has not been folded yet, by the device that wrote them. */
-  readonly filings: Readonly<Filings>;
+  /** Topic assignments whose message has not been folded yet, by the device that wrote them. `filings` is a stored key. */
+  readonly filings: Readonly<TopicAssignments>;
 }
 
 interface KnownPerson {
@@ -76,7 +81,7 @@ export type FoldChange =
 /** The state during one batch. Its maps are private copies, and are mutated in place. */
 type BatchState = ViewState & {
   readonly people: Record<PersonKey, KnownPerson>;
-  readonly filings: Filings;
+  readonly filings: TopicAssignments;
 };
 
 /** The state after an entry, and the change of the rows. */
@@ -154,9 +159,9 @@ function foldMessage(
 ): Step {
   const { byAdmins, members, stayed } = decided;
   const entry = withPersonAsAuthor(signed, decided);
-  const filing = filingIn(entry.body);
-  const topic = topicOf(state.filings, signed, filing);
-  if (filing !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
+  const assignedTopic = assignedTopicIn(entry.body);
+  const topic = topicOf(state.filings, signed, assignedTopic);
+  if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be a thief's, so its signature proves nothing any more.
   const isRetired = isRetiredAt(decided, signed.author, signed.seq);
@@ -210,7 +215,7 @@ function foldMessage(
     case 'file-servers':
     case 'blob-pointer':
     case 'browsers':
-    case 'filing':
+    case 'topic-assignment':
     case 'topic':
     case 'void':
       return { state, change: null };

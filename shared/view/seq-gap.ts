@@ -23,7 +23,7 @@ const CAUSES = {
   pick: 'list',
   option: 'list',
   closing: 'list',
-  filing: 'topic',
+  'topic-assignment': 'topic',
   move: 'topic',
   topic: 'topic',
   invite: 'invite',

@@ -43,7 +43,7 @@ import {
   ERASED,
   FEATURES,
   FILE,
-  FILING,
+  TOPIC_ASSIGNMENT,
   GROUP_INFO,
   GROUP_NAME,
   HIDING,
@@ -70,7 +70,11 @@ import {
   TEXT,
   TOPIC,
 } from '../../../shared/record/record.ts';
-import { encodeFiling, encodeMove, encodeTopicAction } from '../../../shared/record/topic.ts';
+import {
+  encodeTopicAssignment,
+  encodeMove,
+  encodeTopicAction,
+} from '../../../shared/record/topic.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 import { encodeBlobPointer, encodeFileServerChoice } from '../../../shared/record/file-servers.ts';
@@ -169,7 +173,7 @@ function listsAndTopics(): readonly Uint8Array[] {
     record(OPTION, encodeOption({ message, option: 3, label: 'Zug', seats: 0 })),
     record(CLOSING, encodeClosing({ message })),
     record(ADMIN_CLOSING, encodeClosing({ message })),
-    record(FILING, encodeFiling({ topic })),
+    record(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic })),
     record(MOVE, encodeMove({ message, topic })),
     record(ADMIN_MOVE, encodeMove({ message, topic: null })),
     record(TOPIC, encodeTopicAction({ topic, verb: 'open', name: 'Hütte' })),
@@ -262,8 +266,8 @@ function contentOf(payload: Payload, type: number): Uint8Array | null {
       return encodeOption(payload);
     case 'closing':
       return encodeClosing(payload);
-    case 'filing':
-      return encodeFiling(payload);
+    case 'topic-assignment':
+      return encodeTopicAssignment(payload);
     case 'move':
       return encodeMove(payload);
     case 'topic':

@@ -5,9 +5,9 @@ import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { filingIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
+import { assignedTopicIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { textIn } from '../../../shared/record/record.ts';
-import { type Filings, topicOf } from '../../../shared/record/topic.ts';
+import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { type JsonBytes, safeJson } from './json-writer.ts';
 
@@ -46,9 +46,15 @@ export function writeEntryFields(bytes: JsonBytes, entry: Entry, person: PersonK
 }
 
 /** Adds the `topic` field to a message that has a topic. Call it for every entry, in log order. */
-export function writeTopic(bytes: JsonBytes, filings: Filings, entry: Entry): void {
+export function writeTopic(
+  bytes: JsonBytes,
+  topicAssignments: TopicAssignments,
+  entry: Entry,
+): void {
   const topic =
-    entry.kind === 'message' ? topicOf(filings, entry, filingIn(entry.body)) : undefined;
+    entry.kind === 'message'
+      ? topicOf(topicAssignments, entry, assignedTopicIn(entry.body))
+      : undefined;
   if (topic !== undefined) bytes.ascii(`,"topic":"${topic}"`);
 }
 
@@ -93,7 +99,7 @@ export function payloadFields(payload: Payload): {
     }
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
-    case 'filing':
+    case 'topic-assignment':
       return { nextTopic: payload.topic };
     case 'move':
       return {
@@ -126,7 +132,10 @@ export function payloadFields(payload: Payload): {
 
 /** The fields of a record that refers to no message and no topic. */
 function groupRecordFields(
-  payload: Exclude<Payload, { kind: 'text' | 'filing' | 'topic' } | { message: MessageId }>,
+  payload: Exclude<
+    Payload,
+    { kind: 'text' | 'topic-assignment' | 'topic' } | { message: MessageId }
+  >,
 ): Readonly<Record<string, unknown>> {
   switch (payload.kind) {
     case 'group-info':

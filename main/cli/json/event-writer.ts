@@ -10,7 +10,7 @@ import type {
 import { selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
-import type { Filings } from '../../../shared/record/topic.ts';
+import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
@@ -26,7 +26,7 @@ const HISTORY_CHUNK = 256;
 export class JsonEventWriter {
   readonly #output: BufferedStdout;
   /** Topics announced for messages that are not final yet. */
-  readonly #filings: Filings = {};
+  readonly #topicAssignments: TopicAssignments = {};
   readonly #statuses: StatusThrottle;
 
   constructor(output: BufferedStdout, currentStatus: () => PeerStatus | undefined) {
@@ -60,7 +60,7 @@ export class JsonEventWriter {
       for (const entry of entries) {
         bytes.ascii('{"event":"final",');
         writeFinalFields(bytes, entry, decided);
-        writeTopic(bytes, this.#filings, entry);
+        writeTopic(bytes, this.#topicAssignments, entry);
         if (verifier !== null && entry.kind === 'message') {
           bytes.ascii(verifier.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
         }
@@ -116,7 +116,7 @@ async function* historyLine(
   const { from, limit, correlationId } = asked;
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield (bytes) => bytes.ascii('{"event":"history","entries":[');
-  const filings: Filings = {};
+  const topicAssignments: TopicAssignments = {};
   const decided = peer.decisionsFrom(last);
   let next = from;
   while (next <= last) {
@@ -126,7 +126,7 @@ async function* historyLine(
       for (const entry of entries) {
         bytes.ascii(entry.seq === from ? '{' : ',{');
         writeFinalFields(bytes, entry, decided);
-        writeTopic(bytes, filings, entry);
+        writeTopic(bytes, topicAssignments, entry);
         bytes.ascii('}');
       }
     };

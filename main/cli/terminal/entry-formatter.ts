@@ -3,9 +3,13 @@ import { assertNever } from '../../../shared/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
 import type { MessageId, PendingMessage, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { filingIn, type Payload, verifiedPayloadOf } from '../../../shared/record/payload.ts';
+import {
+  assignedTopicIn,
+  type Payload,
+  verifiedPayloadOf,
+} from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
-import { type Filings, topicOf } from '../../../shared/record/topic.ts';
+import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { describeInfoRecord } from './group-info.ts';
@@ -28,10 +32,11 @@ export class EntryFormatter {
   }
 
   /** Null for a record that only announces the next message's topic: that message's line shows the topic. */
-  entryLine(entry: Entry, peer: Peer, filings: Filings): string | null {
-    const filing = entry.kind === 'message' ? filingIn(entry.body) : null;
-    const topic = entry.kind === 'message' ? topicOf(filings, entry, filing) : undefined;
-    if (filing !== null) return null;
+  entryLine(entry: Entry, peer: Peer, topicAssignments: TopicAssignments): string | null {
+    const assignedTopic = entry.kind === 'message' ? assignedTopicIn(entry.body) : null;
+    const topic =
+      entry.kind === 'message' ? topicOf(topicAssignments, entry, assignedTopic) : undefined;
+    if (assignedTopic !== null) return null;
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
     return `#${entry.seq} ${label}${this.#describe(entry, peer)}`;
   }
@@ -125,7 +130,7 @@ export class EntryFormatter {
       case 'pick':
       case 'option':
       case 'closing':
-      case 'filing':
+      case 'topic-assignment':
       case 'move':
       case 'topic':
         return describeListOrTopicRecord(payload, {
@@ -142,7 +147,7 @@ export class EntryFormatter {
 function plainRecordText(
   payload: Exclude<
     Payload,
-    { kind: 'text' | 'filing' | 'topic' | 'group-info' } | { message: MessageId }
+    { kind: 'text' | 'topic-assignment' | 'topic' | 'group-info' } | { message: MessageId }
   >,
 ): string {
   switch (payload.kind) {

@@ -131,7 +131,7 @@ interface RecordLookups {
 export function describeListOrTopicRecord(
   payload: Extract<
     Payload,
-    { readonly kind: 'pick' | 'option' | 'closing' | 'filing' | 'move' | 'topic' }
+    { readonly kind: 'pick' | 'option' | 'closing' | 'topic-assignment' | 'move' | 'topic' }
   >,
   { numberOf, topicName }: RecordLookups,
 ): string {
@@ -142,7 +142,7 @@ export function describeListOrTopicRecord(
       return ` added option ${payload.option} to ${numberOf(payload.message)}: ${printable(payload.label)}`;
     case 'closing':
       return ` closed ${numberOf(payload.message)}`;
-    case 'filing':
+    case 'topic-assignment':
       return ` writes in ${topicName(payload.topic)}`;
     case 'move':
       return ` moved ${numberOf(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${topicName(payload.topic)}`}`;

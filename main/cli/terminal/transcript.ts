@@ -3,7 +3,7 @@ import type { MessageId, PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { LIST } from '../../../shared/record/record.ts';
-import type { Filings } from '../../../shared/record/topic.ts';
+import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ListResult } from '../../peer/replica-host/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { EntryFormatter } from './entry-formatter.ts';
@@ -25,7 +25,7 @@ export class TerminalTranscript {
   /** Pending messages, each with its timer, or null once it has been printed. */
   readonly #pending = new Map<MessageId, NodeJS.Timeout | null>();
   /** Topics announced for messages that are not final yet. */
-  readonly #filings: Filings = {};
+  readonly #topicAssignments: TopicAssignments = {};
 
   constructor(
     print: (line: string) => void,
@@ -47,14 +47,14 @@ export class TerminalTranscript {
       const timer = this.#pending.get(entry.id);
       if (timer) clearTimeout(timer);
       this.#pending.delete(entry.id);
-      this.#printEntry(entry, peer, this.#filings);
+      this.#printEntry(entry, peer, this.#topicAssignments);
       this.#printOptions(entry, peer);
     }
   }
 
   printPendingLater(message: PendingMessage): void {
     const { id } = message;
-    if (this.#pending.has(id) || message.payload.kind === 'filing') return;
+    if (this.#pending.has(id) || message.payload.kind === 'topic-assignment') return;
     const timer = setTimeout(() => {
       this.#pending.set(id, null);
       this.#print(`#… ${this.#formatter.messageLine(message)} (not final yet)`);
@@ -81,9 +81,9 @@ export class TerminalTranscript {
   async #printPast(entries: readonly Entry[], peer: Peer): Promise<void> {
     const results = new Map<MessageId, ListResult | null>();
     for (const { id } of entries.filter(isList)) results.set(id, await peer.lists.resultOf(id));
-    const filings: Filings = {};
+    const topicAssignments: TopicAssignments = {};
     for (const entry of entries) {
-      this.#printEntry(entry, peer, filings);
+      this.#printEntry(entry, peer, topicAssignments);
       const list = results.get(entry.id)?.list;
       if (list !== undefined) this.#lists.linesOf(list).forEach((line) => this.#print(line));
     }
@@ -97,8 +97,8 @@ export class TerminalTranscript {
       this.#lists.linesOf(payload.list).forEach((line) => this.#print(line));
   }
 
-  #printEntry(entry: Entry, peer: Peer, filings: Filings): void {
-    const line = this.#formatter.entryLine(entry, peer, filings);
+  #printEntry(entry: Entry, peer: Peer, topicAssignments: TopicAssignments): void {
+    const line = this.#formatter.entryLine(entry, peer, topicAssignments);
     if (line !== null) this.#print(line);
   }
 }

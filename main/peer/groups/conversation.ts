@@ -15,7 +15,7 @@ import type {
 import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
-import { type Filings, topicOf } from '../../../shared/record/topic.ts';
+import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import {
   type Correction,
   type FoldedPending,
@@ -113,7 +113,7 @@ export class Conversation {
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;
   /** Topic assignments that arrived before their messages. */
-  readonly #filings: Filings = {};
+  readonly #topicAssignments: TopicAssignments = {};
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
@@ -215,7 +215,11 @@ export class Conversation {
   /** Corrects a newly seen message's time and assigns its topic. */
   #registerArrival(message: PendingMessage): PendingMessage {
     const { payload } = message;
-    const topic = topicOf(this.#filings, message, payload.kind === 'filing' ? payload.topic : null);
+    const topic = topicOf(
+      this.#topicAssignments,
+      message,
+      payload.kind === 'topic-assignment' ? payload.topic : null,
+    );
     const corrected = {
       ...this.#withCorrectedTime(message),
       ...(topic !== undefined && { topic }),

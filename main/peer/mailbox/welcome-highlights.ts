@@ -9,7 +9,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import type { Decisions } from '../../../shared/record/decisions.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { filingIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
+import { assignedTopicIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
 import { LIST, PICK } from '../../../shared/record/record.ts';
 import {
   contentAfterChanges,
@@ -207,7 +207,9 @@ class RecordIndex {
       group.roster?.isMember(one.author) === true && history.hasEffect(one);
     if (!records.every((one) => one.body[0] === PICK || counts(one))) return [];
     const before = message.after === null ? undefined : await this.find(message.after);
-    return before !== undefined && filingIn(before.body) !== null ? [before, ...records] : records;
+    return before !== undefined && assignedTopicIn(before.body) !== null
+      ? [before, ...records]
+      : records;
   }
 
   /** Null if the message is deleted or hidden. */

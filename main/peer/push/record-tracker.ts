@@ -27,7 +27,7 @@ interface Facts {
   after?: MessageId | null;
   seq?: Seq;
   alert?: TextAlert;
-  /** A filing's topic, which applies to the text that follows it. */
+  /** A topic assignment's topic, which applies to the text that follows it. */
   topic?: TopicId;
   isHidden?: boolean;
   deleters?: readonly PersonKey[];
@@ -98,7 +98,7 @@ export class PushRecordTracker {
     const { group, history } = this.#deps;
     const [payload, person] = [payloadOf(record.body), group.personOf(record.author)];
     if (payload.kind === 'text') facts.alert = this.#alertOf(record, payload, facts);
-    if (payload.kind === 'filing') facts.topic = payload.topic;
+    if (payload.kind === 'topic-assignment') facts.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
     if (!history.hasEffect(record)) return;
     const target = this.#factsOf(payload.message);

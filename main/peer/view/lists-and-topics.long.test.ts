@@ -9,7 +9,7 @@ import { erase } from '../../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
 import * as types from '../../../shared/record/record.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
-import { encodeFiling, encodeMove } from '../../../shared/record/topic.ts';
+import { encodeTopicAssignment, encodeMove } from '../../../shared/record/topic.ts';
 import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { story } from '../../../shared/view/testing/log-builder.ts';
@@ -52,7 +52,9 @@ class Author {
   says(...texts: readonly (readonly [string, TopicId | null])[]): Message[] {
     return this.writesAll(
       texts.flatMap(([text, topic]) => [
-        ...(topic === null ? [] : [{ type: types.FILING, content: encodeFiling({ topic }) }]),
+        ...(topic === null
+          ? []
+          : [{ type: types.TOPIC_ASSIGNMENT, content: encodeTopicAssignment({ topic }) }]),
         { type: types.TEXT, content: Buffer.from(text) },
       ]),
     );
@@ -209,12 +211,12 @@ test('a topic has its own unread count and search filter, and a muted topic is n
 });
 
 test('a move does not mark a message as read, and a mention counts even in a muted topic', () => {
-  const filing = ann.writes(types.FILING, encodeFiling({ topic: FOOD }));
+  const assignment = ann.writes(types.TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: FOOD }));
   const call = ann.writes(
     types.REFERRING_TEXT,
     encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
   );
-  const before = [filing, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
+  const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
   const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 7 } };
   expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
     count: 1,

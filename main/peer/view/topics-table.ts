@@ -14,8 +14,8 @@ import { idBytes, keyBytes } from './stored-row.ts';
 const BLOCK = 1_024;
 
 /**
- * Every record that puts a message into a topic (a filing or a move) is stored, because its author can delete it, which restores the
- * previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
+ * Every record that puts a message into a topic (a topic assignment or a move) is stored, because its author can delete it, which restores
+ * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
  */
 export const TOPICS_LAYOUT = `
 CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
@@ -39,9 +39,9 @@ export class TopicsTable {
     this.#run = prepare(db);
   }
 
-  /** Registers a new row that has a topic. `filing` is the id of the record that named the topic. */
-  add({ author, place, seq }: Row, topic: TopicId, filing: MessageId): void {
-    this.#run.addMove.run(place, seq, idBytes(filing), keyBytes(author), topic);
+  /** Registers a new row that has a topic. `assignment` is the id of the record that named the topic. */
+  add({ author, place, seq }: Row, topic: TopicId, assignment: MessageId): void {
+    this.#run.addMove.run(place, seq, idBytes(assignment), keyBytes(author), topic);
     this.#run.count.run(topic, blockOf(place), 1);
   }
 
@@ -62,7 +62,7 @@ export class TopicsTable {
     this.#applyLastMove(row.place);
   }
 
-  /** Deletes a filing or a move. Returns the place of its row; null unless `author` made it. */
+  /** Deletes a topic assignment or a move. Returns the place of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): Place | null {
     const place = this.#run.removeMove.get(id, author) as Place | undefined;
     if (place !== undefined) this.#applyLastMove(place);

@@ -104,12 +104,12 @@ export class MessageCommands implements MessageHandlers {
 
   /** `@name` mentions are resolved against the current names. */
   sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic));
+    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic));
   }
 
   /** Like {@link sendText}, for a stream of texts: no promise, but an `accepted` or an `error` event with `correlationId`. */
   enqueueText({ replyTo, text, topic }: NewText, correlationId?: unknown): void {
-    const checked = this.#enqueueFilingFor(this.#encodeText(text, replyTo), topic);
+    const checked = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
     if (checked.ok) this.#deps.outbox.enqueue(checked.value, { correlationId, settle: null });
     else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, correlationId });
   }
@@ -119,7 +119,10 @@ export class MessageCommands implements MessageHandlers {
     { text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    return this.#send(this.#enqueueFilingFor(this.#encodeList(text, list), topic), correlationId);
+    return this.#send(
+      this.#enqueueTopicAssignmentFor(this.#encodeList(text, list), topic),
+      correlationId,
+    );
   }
 
   #encodeList(text: string, list: NewList): Content {
@@ -130,9 +133,9 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
-  #enqueueFilingFor(checked: Content, topic: MessageContext['topic']): Content {
-    const filed = checked.ok ? this.#deps.topics.enqueueFiling(topic) : checked;
-    return filed.ok ? checked : filed;
+  #enqueueTopicAssignmentFor(checked: Content, topic: MessageContext['topic']): Content {
+    const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
+    return assigned.ok ? checked : assigned;
   }
 
   #send(checked: Content, correlationId?: unknown): Promise<SendOutcome> {
@@ -147,7 +150,7 @@ export class MessageCommands implements MessageHandlers {
     caption: FileCaption,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    const checked = this.#enqueueFilingFor(this.#encodeFile(file, caption), caption.topic);
+    const checked = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
     if (!checked.ok) await this.#deps.files.dropUnsent(file.digest);
     const sent = await this.#send(checked, correlationId);
     if (sent.ok && caption.reduced !== undefined)

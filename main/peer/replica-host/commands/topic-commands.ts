@@ -9,9 +9,9 @@ import type {
   TopicView,
 } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { ADMIN_MOVE, FILING, MOVE, TOPIC } from '../../../../shared/record/record.ts';
+import { ADMIN_MOVE, TOPIC_ASSIGNMENT, MOVE, TOPIC } from '../../../../shared/record/record.ts';
 import {
-  encodeFiling,
+  encodeTopicAssignment,
   encodeMove,
   encodeTopicAction,
   type TopicAction,
@@ -94,10 +94,11 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
-  enqueueFiling(wanted: TopicRef | undefined): Result<unknown, PeerError> {
+  enqueueTopicAssignment(wanted: TopicRef | undefined): Result<unknown, PeerError> {
     if (wanted === undefined) return ok(null);
     const topic = this.#resolveOpenTopic(wanted);
-    if (topic.ok) void this.#deps.outbox.send(FILING, encodeFiling({ topic: topic.value }));
+    if (topic.ok)
+      void this.#deps.outbox.send(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: topic.value }));
     return topic;
   }
 
