@@ -935,16 +935,16 @@ describe('groups', () => {
 
   test.each([true, false])(
     'removing a member can also revoke the open invites: %s',
-    async (endsInvites) => {
+    async (revokesInvites) => {
       const [self, ...others] = status().members;
       const members = self === undefined ? [] : [{ ...self, admin: true as const }, ...others];
       const fake = show({ app, snapshot: conversation({ members }) });
       await userEvent.click(await screen.findByRole('button', { name: /^Chiara/ }));
       await userEvent.click(screen.getByRole('button', { name: 'Remove…' }));
       const option = await screen.findByRole('checkbox', { name: /^End all other open/ });
-      if (!endsInvites) await userEvent.click(option);
+      if (!revokesInvites) await userEvent.click(option);
       await userEvent.click(screen.getByRole('button', { name: 'Remove' }));
-      expect(asked(fake, 'removeMember')).toMatchObject([{ who: keyOf(3), endsInvites }]);
+      expect(asked(fake, 'removeMember')).toMatchObject([{ who: keyOf(3), revokesInvites }]);
       expect(screen.queryByRole('dialog')).toBeNull();
     },
   );

@@ -334,10 +334,10 @@ export const MEMBERSHIP_REQUESTS = {
   /** Creates a single-use join code, which is used together with this computer's address. */
   makeJoinCode: inGroup({}, outcome<JoinCode>),
   /**
-   * Removes a member permanently. Admins only. With `endsInvites` it revokes all open invites, since the member may
+   * Removes a member permanently. Admins only. With `revokesInvites` it revokes all open invites, since the member may
    * hold any of them; otherwise only the one that they joined with.
    */
-  removeMember: inGroup({ who: key, endsInvites: v.optional(v.boolean()) }, outcome<MessageId>),
+  removeMember: inGroup({ who: key, revokesInvites: v.optional(v.boolean()) }, outcome<MessageId>),
   /** Grants or revokes the admin role. Admins only. */
   setAdmin: inGroup({ who: key, isAdmin: v.boolean() }, outcome<MessageId>),
   /** Allows or forbids browser members (learners). Admins only. */

@@ -110,7 +110,7 @@ async function changeMember(peer: Peer, asked: string, command: string): Promise
   const [who, name] = [member.key, shown(member)];
   if (command === '/remove') {
     return report(
-      peer.membership.removeMember({ who, endsInvites: true }),
+      peer.membership.removeMember({ who, revokesInvites: true }),
       `${name} does not belong to the group any more; open invites have ended, too`,
     );
   }

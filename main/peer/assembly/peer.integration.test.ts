@@ -337,7 +337,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
 
 test.each([false, true])(
   'the link of somebody who is removed ends, and the other open ones if that is asked for: %s',
-  async (endsInvites) => {
+  async (revokesInvites) => {
     let told = (_status: PeerStatus): void => {};
     const ada = await openPeer({ ...optionsOn({}), id: 9 }, (event) => {
       if (event.kind === 'status') told(event.status);
@@ -354,7 +354,7 @@ test.each([false, true])(
         if (eve?.removed === true) resolve();
         else if (eve !== undefined && !isAsked) {
           isAsked = true;
-          void belonging.removeMember({ who: eve.key, endsInvites });
+          void belonging.removeMember({ who: eve.key, revokesInvites });
         }
       };
     });
@@ -363,7 +363,7 @@ test.each([false, true])(
     await isOver;
     // The removal holds before it is stored, and the rest soon after it.
     const areRevoked = () => belonging.invites().map(({ isRevoked }) => isRevoked);
-    await expect.poll(areRevoked).toEqual([true, endsInvites, false]);
+    await expect.poll(areRevoked).toEqual([true, revokesInvites, false]);
     await eve.value.close();
     await ada.value.close();
   },

@@ -21,7 +21,7 @@ export function RemovalDialog(props: {
   const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
-  const [endsInvites, setEndsInvites] = useState(true);
+  const [revokesInvites, setRevokesInvites] = useState(true);
   const texts = t.person.removing;
 
   return (
@@ -37,15 +37,15 @@ export function RemovalDialog(props: {
         <ToggleField
           label={texts.endInvites}
           hint={texts.endInvitesHint(name)}
-          checked={endsInvites}
-          onChange={setEndsInvites}
+          checked={revokesInvites}
+          onChange={setRevokesInvites}
         />
       )}
       <ConfirmButtons
         label={texts.remove}
         cancelLabel={texts.keep}
         isDestructive
-        onConfirm={() => removeMember({ who, endsInvites })}
+        onConfirm={() => removeMember({ who, revokesInvites })}
         onCancel={props.onCancel}
         onClose={props.onClose}
       />

@@ -59,7 +59,7 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     remove: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),
       ({ endsInvites, member }, { peer, correlationId }) =>
-        peer.membership.removeMember({ who: member, endsInvites }, correlationId),
+        peer.membership.removeMember({ who: member, revokesInvites: endsInvites }, correlationId),
     ),
     admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),

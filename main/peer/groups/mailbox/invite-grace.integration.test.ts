@@ -26,6 +26,6 @@ test('a removal revokes an invite that has just ended', async () => {
   const { key } = valueOf(await ada.membership.makeInvite({ uses: 0, until: Date.now() + 1 }));
   const invite = () => ada.membership.invites().find((one) => one.key === key);
   await until(() => expect(Date.now()).toBeGreaterThan(invite().until));
-  await finalAt(ada, ada.membership.removeMember({ who: ben.status().key, endsInvites: true }));
+  await finalAt(ada, ada.membership.removeMember({ who: ben.status().key, revokesInvites: true }));
   expect(invite().isRevoked).toBe(true);
 });

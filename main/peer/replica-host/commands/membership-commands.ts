@@ -77,7 +77,7 @@ export interface MembershipCommandsDeps {
 
 interface Removal {
   readonly who: PersonKey;
-  readonly endsInvites?: boolean | undefined;
+  readonly revokesInvites?: boolean | undefined;
 }
 
 /** Commands resolve when their record is durable or refused. The `accepted` event echoes its `correlationId`. */
@@ -156,9 +156,9 @@ export class MembershipCommands implements MembershipHandlers {
     return ok({ ...(await admission.makeJoinCode(identity)), address: listening.address });
   }
 
-  /** For admins. `endsInvites` also revokes all open invites. */
+  /** For admins. `revokesInvites` also revokes all open invites. */
   removeMember(
-    { endsInvites = false, who: key }: Removal,
+    { revokesInvites = false, who: key }: Removal,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
@@ -177,7 +177,7 @@ export class MembershipCommands implements MembershipHandlers {
         reason: 'needed-for-quorum',
       });
     }
-    this.#revokeInvitesOf(who, endsInvites);
+    this.#revokeInvitesOf(who, revokesInvites);
     return outbox.send(REMOVAL, encodeKey(who), correlationId);
   }
 
