@@ -36,10 +36,11 @@ export class OfferedGroups {
 
   /** A newer offer replaces an older one, and is used if a join with the older one is refused. */
   add(offers: readonly GroupOffer[]): void {
-    const { arrivals, spent } = this.#deps.deviceStore.state;
+    const { groupsToJoin, state } = this.#deps.deviceStore;
     for (const offer of offers) {
       const link = parseDeviceLink(offer.invite);
-      if (link.ok && !spent.includes(link.value.ticket.invite.key)) arrivals[offer.group] = offer;
+      if (link.ok && !state.spent.includes(link.value.ticket.invite.key))
+        groupsToJoin[offer.group] = offer;
     }
   }
 
@@ -55,13 +56,13 @@ export class OfferedGroups {
   /** Takes each offer one step further. */
   async advance(all: readonly Membership[]): Promise<void> {
     const { deviceStore } = this.#deps;
-    for (const offer of Object.values(deviceStore.state.arrivals)) {
+    for (const offer of Object.values(deviceStore.groupsToJoin)) {
       const link = parseDeviceLink(offer.invite);
       const here = all.filter(({ stored }) => stored.group === offer.group);
       if (link.ok && !(await this.#advance(offer, link.value, here))) continue;
       if (link.ok) this.#spend(link.value);
-      if (deviceStore.state.arrivals[offer.group] === offer)
-        delete deviceStore.state.arrivals[offer.group];
+      if (deviceStore.groupsToJoin[offer.group] === offer)
+        delete deviceStore.groupsToJoin[offer.group];
       deviceStore.save();
     }
   }
@@ -74,15 +75,15 @@ export class OfferedGroups {
   ): Promise<boolean> {
     const { deviceStore, manager, memberships, stateNotes, store } = this.#deps;
     const person = link.person ?? '';
-    const arrived = here.find(({ status }) => selfOf(status) === person);
+    const membership = here.find(({ status }) => selfOf(status) === person);
     const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
-    if (arrived !== undefined) {
+    if (membership !== undefined) {
       for (const [key, claim] of Object.entries(offer.keys ?? {}))
-        if (isValidClaim(claim, offer.group, key)) arrived.state.keys[key] ??= claim;
+        if (isValidClaim(claim, offer.group, key)) membership.state.keys[key] ??= claim;
       if (!isTrusted) return true;
-      stateNotes.adopt(arrived, offer);
+      stateNotes.adopt(membership, offer);
       for (const earlier of here)
-        if (earlier !== arrived) await this.#leaveReplaced(earlier, person);
+        if (earlier !== membership) await this.#leaveReplaced(earlier, person);
       return true;
     }
     const stored = store
