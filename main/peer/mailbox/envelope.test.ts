@@ -23,9 +23,9 @@ test('only the recipients open an envelope', () => {
   expect(new Sealer(eve).open(envelope)).toEqual(err('not-for-us'));
 });
 
-test('an onlooker opens an envelope, but not in the way of older apps', () => {
-  const onlookers = new Set([ben.box]);
-  const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box], { onlookers }));
+test('a CC recipient opens an envelope, but not in the way of older apps', () => {
+  const ccRecipients = new Set([ben.box]);
+  const envelope = Buffer.from(new Sealer(ada).seal(text, [ben.box], { ccRecipients }));
   expect(new Sealer(ben).open(envelope)).toEqual(ok({ box: ada.box, content: text }));
   const [sender, nonce, box] = [
     envelope.subarray(1, 33),

@@ -4,7 +4,7 @@
  *
  *     version 1 · sender's X25519 key 32 · nonce 24 · count 1 · box 48 … · secretbox of (length 4 · content · padding)
  *
- * *Onlookers* get an envelope only to learn what another device was sent. Their boxes use the nonce with its last bit flipped, so that
+ * CC recipients get an envelope only to learn what another device was sent. Their boxes use the nonce with its last bit flipped, so that
  * older apps can't open them: those apps treat every welcome that they can open as addressed to themselves.
  */
 import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
@@ -40,7 +40,7 @@ function uint32sOf(bytes: Uint8Array): Uint32Array {
   return new Uint32Array(Uint8Array.from(bytes).buffer);
 }
 
-function onlookersNonce(nonce: Uint8Array): Uint8Array {
+function ccNonce(nonce: Uint8Array): Uint8Array {
   return nonce.map((byte, index) => (index === NONCE_BYTES - 1 ? byte ^ 1 : byte));
 }
 
@@ -48,7 +48,7 @@ export interface SealOptions {
   /** The least size of the envelope, bytes. */
   readonly smallest?: number;
   /** The recipients who get the envelope only to learn what another device was sent. */
-  readonly onlookers?: ReadonlySet<string>;
+  readonly ccRecipients?: ReadonlySet<string>;
 }
 
 export interface OpenedEnvelope {
@@ -93,11 +93,11 @@ export class Sealer {
   seal(
     content: Uint8Array,
     recipients: readonly string[],
-    { onlookers, smallest = SMALLEST_BYTES }: SealOptions = {},
+    { ccRecipients, smallest = SMALLEST_BYTES }: SealOptions = {},
   ): Uint8Array {
     const shared = recipients.flatMap((box) => {
       const secret = this.#sharedKey(box);
-      return secret === null ? [] : [{ secret, isOnlooker: onlookers?.has(box) === true }];
+      return secret === null ? [] : [{ secret, isCc: ccRecipients?.has(box) === true }];
     });
     assert(content.length <= envelopeCapacity(shared.length), 'the content fits an envelope');
     let size = smallest;
@@ -111,8 +111,8 @@ export class Sealer {
     w.key(this.#own.box);
     w.bytes(nonce);
     w.u8(shared.length);
-    for (const { isOnlooker, secret } of shared)
-      w.bytes(secretbox(secret, isOnlooker ? onlookersNonce(nonce) : nonce).seal(key));
+    for (const { isCc, secret } of shared)
+      w.bytes(secretbox(secret, isCc ? ccNonce(nonce) : nonce).seal(key));
     w.bytes(secretbox(key, nonce).seal(padded));
     return w.take();
   }
@@ -124,9 +124,7 @@ export class Sealer {
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
     const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
     if (shared === null) return err('malformed');
-    const tries = [nonce, onlookersNonce(nonce)].flatMap((used) =>
-      boxes.map((one) => ({ one, used })),
-    );
+    const tries = [nonce, ccNonce(nonce)].flatMap((used) => boxes.map((one) => ({ one, used })));
     for (const { one, used } of tries) {
       const key = openSecretbox(shared, used, one);
       if (key === null) continue;

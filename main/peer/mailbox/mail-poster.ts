@@ -269,12 +269,12 @@ export class MailPoster {
     const members = new Set(roster.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
     if (boxes.length === 0 || roster.relays.length === 0) return null;
-    const onlookers = new Set(
+    const ccRecipients = new Set(
       devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
     );
     // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
     const fragment = must(fragments[index], 'within the letter');
-    const content = sealer.seal(fragment, [keys.box, ...boxes], { onlookers });
+    const content = sealer.seal(fragment, [keys.box, ...boxes], { ccRecipients });
     return { signer: keys.signer, tag, content };
   }
 }
