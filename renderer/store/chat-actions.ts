@@ -2,7 +2,7 @@
 import type { UiCommand } from '../../shared/ui-commands.ts';
 import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
-import type { Place } from '../../shared/view/row.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
 import type { DialogState, ListFormDraft, ListSearch } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
@@ -50,10 +50,10 @@ export interface ChatActions
   /** Runs a command from a menu, a shortcut or the palette, if it is enabled. */
   readonly run: (command: UiCommand) => void;
   /** Records the visible range and loads its missing rows. */
-  readonly showRange: (from: Place, to: Place) => void;
+  readonly showRange: (from: RowIndex, to: RowIndex) => void;
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
   /** The user has seen the rows up to `place`, but not the end. */
-  readonly readUpTo: (place: Place) => Promise<void>;
+  readonly readUpTo: (place: RowIndex) => Promise<void>;
   /** The user has come to the conversation, or has left it for another screen or window. */
   readonly setPresent: (isPresent: boolean) => void;
   readonly dismissNotice: () => void;

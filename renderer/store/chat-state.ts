@@ -21,7 +21,7 @@ import type {
 } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
-import type { Place, Row } from '../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 
@@ -35,7 +35,7 @@ export type LocalPhase =
 export type ScrollRequest =
   | {
       readonly kind: 'row';
-      readonly place: Place;
+      readonly place: RowIndex;
       /** The jump continues a series, so the position to return to is unchanged. */
       readonly keepsOrigin: boolean;
     }
@@ -122,9 +122,9 @@ export interface AttentionState {
   /** The window has the focus and shows the end. */
   readonly isViewingEnd: boolean;
   /** The last row that was visible while `isViewingEnd`. */
-  readonly seen: Place;
+  readonly seen: RowIndex;
   /** The first row that arrived while not `isViewingEnd`; the unread divider is above it. */
-  readonly dividerPlace: Place | null;
+  readonly dividerPlace: RowIndex | null;
   /** The message at `dividerPlace` while it is pending, since its position may still change. */
   readonly dividerMessage: MessageId | null;
   /** The user has seen everything and left, so the next missed message moves the divider. */

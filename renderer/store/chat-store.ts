@@ -13,7 +13,7 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
-import type { Place } from '../../shared/view/row.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import {
@@ -241,7 +241,7 @@ async function selectAndFind(
   store: StoreApi<ChatState>,
   { group, message }: { readonly group: GroupRef; readonly message: MessageId },
   isSuperseded: () => boolean,
-): Promise<Place | null> {
+): Promise<RowIndex | null> {
   await bridge.selectGroup({ group });
   await whenState(
     store,
@@ -249,7 +249,7 @@ async function selectAndFind(
       app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
   );
   if (isSuperseded() || store.getState().app.selected !== group) return null;
-  const loaded = (): Place | null => placeOf(store.getState().conversation, message);
+  const loaded = (): RowIndex | null => placeOf(store.getState().conversation, message);
   if (loaded() === null && store.getState().conversation.topic !== undefined)
     await clearTopicFilter(bridge, store, group);
   return loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place ?? null;
@@ -463,7 +463,7 @@ function createPageLoader(
     return app.selected === group && conversation.rowGeneration === rowGeneration;
   }
 
-  function showRange(from: Place, to: Place): void {
+  function showRange(from: RowIndex, to: RowIndex): void {
     const first = pageOf(Math.max(1, from));
     const last = pageOf(Math.max(1, to));
     const { app, conversation } = store.getState();

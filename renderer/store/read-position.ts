@@ -1,6 +1,6 @@
 /** Tells the main process how far the user has read in the selected group. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Place } from '../../shared/view/row.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatState } from './chat-state.ts';
 import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
 import { rowCount } from './conversation/rows.ts';
@@ -40,7 +40,7 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
 export async function reportReadUpTo(
   requests: IpcRequests,
   store: StoreApi<ChatState>,
-  place: Place,
+  place: RowIndex,
 ): Promise<number | null> {
   const { app, conversation, isCached } = store.getState();
   if (isCached || conversation.topic !== undefined) return null;

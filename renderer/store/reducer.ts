@@ -30,7 +30,7 @@ import {
 import { selfOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
-import type { Place, Row } from '../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { AttentionState, ChatState, LocalPhase, MessageSelection } from './chat-state.ts';
 import {
   conversationIn,
@@ -61,7 +61,7 @@ type OwnEvent =
     }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
-  | { readonly kind: 'viewport-moved'; readonly place: Place }
+  | { readonly kind: 'viewport-moved'; readonly place: RowIndex }
   | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
       readonly kind: 'referenced-loaded';
@@ -425,7 +425,7 @@ function withVisit(
 /** Incoming messages from other members: a single one, or a batch whose rows are not loaded. */
 interface Incoming {
   readonly id: MessageId | null;
-  readonly place: Place;
+  readonly place: RowIndex;
   readonly seq: Seq;
   readonly count: number;
   /** Unknown for a batch. */

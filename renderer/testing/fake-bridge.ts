@@ -32,7 +32,7 @@ import type {
 } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
 import type { Result } from '../../shared/result.ts';
-import type { Place, Row } from '../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { appView, safetyNumber, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
 
 /** The fake's canned responses, each with a default. */
@@ -41,7 +41,7 @@ export interface FakeAnswers {
   /** Returned for any selected group. */
   snapshot: GroupSnapshot;
   /** The row at a position, for `load-rows`. */
-  row: (place: Place) => Row;
+  row: (place: RowIndex) => Row;
   /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
@@ -135,7 +135,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     return ok('message');
   }
 
-  function load(from: Place, limit: number): readonly Row[] {
+  function load(from: RowIndex, limit: number): readonly Row[] {
     const to = Math.min(answers.snapshot.conversation.places, from + limit - 1);
     return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => answers.row(from + i));
   }

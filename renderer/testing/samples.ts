@@ -22,7 +22,7 @@ import type {
   PeerView,
   PendingMessage,
 } from '../../shared/model.ts';
-import type { Place, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
 
 /** The fixtures' wall clock: noon UTC on a weekday. */
 export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);
@@ -89,7 +89,7 @@ export function club(): PeerStatus {
 }
 
 /** A message from peer 2 whose sequence number equals its position. */
-export function textRow(place: Place, part: Partial<Row & { text: string }> = {}): Row {
+export function textRow(place: RowIndex, part: Partial<Row & { text: string }> = {}): Row {
   return {
     place,
     seq: place,
@@ -103,7 +103,7 @@ export function textRow(place: Place, part: Partial<Row & { text: string }> = {}
   } as Row;
 }
 
-export function textRows(from: Place, to: Place): readonly Row[] {
+export function textRows(from: RowIndex, to: RowIndex): readonly Row[] {
   return Array.from({ length: to - from + 1 }, (_, i) => textRow(from + i));
 }
 
@@ -114,7 +114,7 @@ export function foundedRow(part: Partial<Row> = {}): Row {
 }
 
 /** These peers join the group. */
-export function joinedRow(place: Place, ids: readonly PeerId[]): Row {
+export function joinedRow(place: RowIndex, ids: readonly PeerId[]): Row {
   const { text: _, ...row } = textRow(place) as Row & { text: string };
   return { ...row, kind: 'joined', people: ids.map(keyOf) } as Row;
 }

@@ -8,7 +8,7 @@ import {
 } from '../../shared/ipc/contract.ts';
 import type { FileState, JoinFailureCause, MessageId, PeerStatus } from '../../shared/model.ts';
 import { ok } from '../../shared/result.ts';
-import type { Place, Row } from '../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
 import {
@@ -83,7 +83,7 @@ const a = 1;
 *em* ~~struck~~ \`code\` [label](https://a.example/x) and [b.example](https://a.example/y)`;
 
 /** A deterministic endless conversation. */
-export function historyRow(last: Place, end: number): (place: Place) => Row {
+export function historyRow(last: RowIndex, end: number): (place: RowIndex) => Row {
   return (place) => {
     const sentAt = end - (last - place) * 47_000;
     if (place === 1) return foundedRow({ sentAt });
@@ -94,7 +94,7 @@ export function historyRow(last: Place, end: number): (place: Place) => Row {
   };
 }
 
-function talk(last: Place, part: Partial<GroupSnapshot> = {}): Scene {
+function talk(last: RowIndex, part: Partial<GroupSnapshot> = {}): Scene {
   const row = historyRow(last, Date.now() - 60_000);
   const from = Math.max(1, last - 199);
   const rows = Array.from({ length: last - from + 1 }, (_, i) => row(from + i));

@@ -22,7 +22,7 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { UiCommand } from '../ui-commands.ts';
-import type { Place, ProtocolSummary, Row } from '../view/row.ts';
+import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { SeatEvent } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
@@ -396,7 +396,7 @@ export interface ConversationView {
   /** The last sequence number that the view covers. */
   readonly seq: Seq;
   /** The position of the last row; 0 if there is none. */
-  readonly places: Place;
+  readonly places: RowIndex;
   /** Protocol events since the last row. */
   readonly end: ProtocolSummary | null;
   /** Ordered by position. */
@@ -407,7 +407,7 @@ export interface ConversationView {
 export interface Unread {
   readonly count: number;
   /** The position of the first unread message; null if there is none. */
-  readonly first: Place | null;
+  readonly first: RowIndex | null;
   /** The number of unread messages that mention or reply to the user. */
   readonly mentions: number;
   /** The unread pending messages, which the other fields leave out. Absent if there are none. */
@@ -623,7 +623,7 @@ export interface RowsChange extends ConversationView {
 export interface SkippedRows {
   readonly count: number;
   /** The position of the first skipped message. */
-  readonly first: Place;
+  readonly first: RowIndex;
 }
 
 /** The selected group's events, as kind → payload. For other groups only the cards are updated. */

@@ -26,7 +26,7 @@ import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../record/attachment.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import { err, ok, type Result } from '../result.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
-import type { Place, Row } from '../view/row.ts';
+import type { RowIndex, Row } from '../view/row.ts';
 import type {
   AppView,
   FileUsage,
@@ -386,7 +386,7 @@ export const QUERY_REQUESTS = {
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */
-  findPlace: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): Place => 1),
+  findPlace: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
 /** Sending and downloading attachments in an open group; handled by main/peer/groups/open/group-files.ts. */

@@ -17,14 +17,14 @@ import {
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
-import type { Place, ProtocolSummary, Row, RowContent } from './row.ts';
+import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
 /** The fold's accumulator. Plain data, so that it can be stored as JSON. */
 export interface ViewState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
   /** The place of the last row; 0 without any. */
-  readonly places: Place;
+  readonly places: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolSummary | null;
   readonly groupName: string;

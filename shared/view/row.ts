@@ -7,7 +7,7 @@ import type { LinkPreview } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
 
 /** A row's 1-based index in the conversation. */
-export type Place = number;
+export type RowIndex = number;
 
 /** Unread counts are capped here to bound their cost; the cap means “or more”. */
 export const UNREAD_MAX = 1_000;
@@ -16,7 +16,7 @@ export const UNREAD_MAX = 1_000;
 export const TOPIC_UNREAD_MAX = 100;
 
 interface RowBase {
-  readonly place: Place;
+  readonly place: RowIndex;
   /** Seq of the entry that produced the row. */
   readonly seq: Seq;
   readonly id: MessageId;

@@ -27,7 +27,7 @@ import {
 import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
@@ -398,7 +398,7 @@ export class Conversation {
 }
 
 /** The last contiguous rows. Of two rows with the same position, the later one wins. */
-function lastRows(known: readonly Row[], places: Place): readonly Row[] {
+function lastRows(known: readonly Row[], places: RowIndex): readonly Row[] {
   const byPlace = new Map(known.map((row) => [row.place, row]));
   const rows: Row[] = [];
   for (let place = places; rows.length < NEWEST_MAX; place -= 1) {

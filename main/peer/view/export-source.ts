@@ -9,7 +9,7 @@ import type {
 } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { foldPending, rowAfter } from '../../../shared/view/changes.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { PictureReaders } from '../group-info/picture-readers.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 
@@ -35,11 +35,11 @@ export interface ExportSource {
   /** The last entry to export. */
   readonly commit: Seq;
   /** The position of the last row to export. */
-  readonly places: Place;
+  readonly places: RowIndex;
   /** Packed final entries from this sequence number on; empty once the group is closed. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
   /** Rows from this position on; empty once the group is closed. */
-  readonly readRows: (from: Place, limit: number) => Promise<readonly Row[]>;
+  readonly readRows: (from: RowIndex, limit: number) => Promise<readonly Row[]>;
   /** The rows of these messages, omitting pending ones. */
   readonly findRows: (ids: readonly MessageId[]) => Promise<readonly Row[]>;
   /** The messages that are not final, as rows with the seq {@link NO_SEQ}. They follow the final rows. */

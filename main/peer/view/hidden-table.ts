@@ -6,7 +6,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { HIDDEN_ROW, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 export const HIDDEN_LAYOUT = `
@@ -33,7 +33,7 @@ export class HiddenTable {
   }
 
   /** Hides those of the rows after `place` whose hiding record came before them in the log. */
-  applyAfter(place: Place): void {
+  applyAfter(place: RowIndex): void {
     this.#run.apply.run(place);
   }
 

@@ -5,7 +5,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { ListChange, ListStep } from '../../../shared/view/seats.ts';
 import { AUTHOR, idBytes, keyBytes } from './stored-row.ts';
 
@@ -51,9 +51,9 @@ export class ListsTable {
   }
 
   /** Records that a member left at `seq`. Returns the places of the lists that they may be on. */
-  trackDeparture(author: PersonKey, seq: Seq): readonly Place[] {
+  trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
     this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
-    return this.#run.listsWith.all(keyBytes(author)) as Place[];
+    return this.#run.listsWith.all(keyBytes(author)) as RowIndex[];
   }
 
   /** The steps of a list up to seq `upTo`, in order. */
@@ -63,8 +63,8 @@ export class ListsTable {
   }
 
   /** The places of all lists that are neither deleted nor hidden, the newest first. */
-  places(): readonly Place[] {
-    return this.#run.places.all() as Place[];
+  places(): readonly RowIndex[] {
+    return this.#run.places.all() as RowIndex[];
   }
 
   /**

@@ -39,7 +39,7 @@ import {
   TEXT,
 } from '../../../shared/record/record.ts';
 import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
@@ -112,7 +112,7 @@ class Reader {
     return this.follower.answer({ kind: 'rows', from: 1, limit: 10_000 }) as readonly Row[];
   }
 
-  search(query: string, before: Place | null = null): SearchResult {
+  search(query: string, before: RowIndex | null = null): SearchResult {
     return this.follower.answer({ kind: 'search', query, before, limit: 10 }) as SearchResult;
   }
 
@@ -536,7 +536,7 @@ test('search matches word prefixes, authors and dates', async () => {
     [keyOf(1), 'Ada'],
     [keyOf(2), 'Ada (2)'],
   ]);
-  const found = (query: string): readonly Place[] => {
+  const found = (query: string): readonly RowIndex[] => {
     const question = { kind: 'search', query, before: null, limit: 10, names } as const;
     return (reader.follower.answer(question) as SearchResult).hits.map(({ row }) => row.place);
   };

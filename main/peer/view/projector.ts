@@ -9,7 +9,7 @@ import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
-import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { type RowIndex, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
 import { Alarm, wallNow } from '../clock.ts';
 import { TopicViewFilter } from './topic-filter.ts';
@@ -76,9 +76,9 @@ export class Projector {
   /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
   /** Rows up to this place were emitted, or skipped as too old. */
-  #emitted: Place = 0;
+  #emitted: RowIndex = 0;
   /** Messages up to this place were emitted or counted as skipped. */
-  #counted: Place = 0;
+  #counted: RowIndex = 0;
   /** See {@link LogChunk.readTo}. */
   #readTo: Seq = 0;
   /** Null while no topic is shown. */
@@ -225,7 +225,11 @@ export class Projector {
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
-  #show(view: ViewDatabase, changed: readonly Place[], listNotices: readonly ListNotice[]): void {
+  #show(
+    view: ViewDatabase,
+    changed: readonly RowIndex[],
+    listNotices: readonly ListNotice[],
+  ): void {
     const newest = this.#inMemory;
     if (newest === null) {
       this.#emit(view, changed, listNotices);
@@ -242,7 +246,7 @@ export class Projector {
   /** While the view is behind the commit index, new rows are only counted. */
   #emit(
     view: ViewDatabase,
-    changed: readonly Place[],
+    changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
     const { end, places, seq } = view;
@@ -270,7 +274,7 @@ export class Projector {
     });
   }
 
-  #skippedBefore(view: ViewDatabase, place: Place): ViewChange['skipped'] {
+  #skippedBefore(view: ViewDatabase, place: RowIndex): ViewChange['skipped'] {
     if (place <= this.#counted + 1) return null;
     const after = Math.max(this.#counted, view.placeOf(this.#readTo + 1) - 1);
     return view.messagesBetween(after, place, this.#source.self);

@@ -6,7 +6,7 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { RecordVerifier } from '../record/verification.ts';
 import { AUTHOR, idBytes, idOf, keyBytes } from './stored-row.ts';
 
@@ -20,7 +20,7 @@ CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, 
 `;
 
 type UnverifiedText = [
-  place: Place,
+  place: RowIndex,
   author: Uint8Array,
   sentAt: number,
   after: Uint8Array | null,
@@ -48,17 +48,17 @@ export class ProofsTable {
     this.#run.add.run(row.place, after === null ? null : idBytes(after), head, signer);
   }
 
-  remove(place: Place): void {
+  remove(place: RowIndex): void {
     this.#run.remove.run(place, place);
   }
 
   /** The place (row index) of the oldest unverified message; null if there is none. */
-  first(): Place | null {
-    return this.#run.first.get() as Place | null;
+  first(): RowIndex | null {
+    return this.#run.first.get() as RowIndex | null;
   }
 
   /** Verifies the texts in this inclusive range of places, and marks the rows that fail. False if any did. */
-  verify(from: Place, to: Place): boolean {
+  verify(from: RowIndex, to: RowIndex): boolean {
     const forged = (this.#run.read.all(from, to) as UnverifiedText[]).filter(
       ([, author, sentAt, after, body]) =>
         !this.#signatures.isSignedByAuthor({

@@ -5,7 +5,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
 import { type ArrivalContext, finalArrival } from '../../../shared/view/late-arrival.ts';
-import { leaverIn, type Place, type Row } from '../../../shared/view/row.ts';
+import { leaverIn, type RowIndex, type Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
@@ -23,7 +23,7 @@ import {
 import type { SearchIndex } from './search-index.ts';
 import type { TopicsTable } from './topics-table.ts';
 
-const NO_PLACES: readonly Place[] = [];
+const NO_PLACES: readonly RowIndex[] = [];
 
 /** The entries with a seq above `after` became final on this computer at the time `at`, milliseconds since 1970. */
 export interface CommitTiming {
@@ -63,8 +63,8 @@ export class RowWriter {
     changes: readonly FoldChange[],
     entryAt: (seq: Seq) => Entry,
     seen: CommitTiming,
-  ): ReadonlySet<Place> {
-    const changed = new Set<Place>();
+  ): ReadonlySet<RowIndex> {
+    const changed = new Set<RowIndex>();
     for (const change of changes) {
       if (change.kind === 'added') {
         for (const place of this.#add(change.row, entryAt(change.row.seq), seen))
@@ -78,14 +78,14 @@ export class RowWriter {
   }
 
   /** Returns the places of the modified rows. */
-  erase(deletions: readonly Deletion[]): readonly Place[] {
+  erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     return deletions.flatMap(
       ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
     );
   }
 
   /** Inserts a row. Returns the places of older rows that it affects. */
-  #add(row: Row, entry: Entry, seen: CommitTiming): readonly Place[] {
+  #add(row: Row, entry: Entry, seen: CommitTiming): readonly RowIndex[] {
     const isNew = row.seq > seen.after;
     const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
@@ -112,7 +112,7 @@ export class RowWriter {
   }
 
   /** Returns the place of the affected row; null if there is none. */
-  #change(change: MessageChange, entry: Entry): Place | null {
+  #change(change: MessageChange, entry: Entry): RowIndex | null {
     const message = idBytes(change.message);
     switch (change.kind) {
       case 'deletion':
@@ -146,7 +146,7 @@ export class RowWriter {
   }
 
   /** A move that precedes its message is ignored. */
-  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): Place | null {
+  #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): RowIndex | null {
     const stored = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
     if (stored === undefined || stored[3] > ERASED_ROW) return null;
     const row = rowOf(stored);
@@ -155,7 +155,7 @@ export class RowWriter {
   }
 
   /** Deletes a change, if `author` made it. */
-  #eraseChange(id: Uint8Array, author: Uint8Array): Place | null {
+  #eraseChange(id: Uint8Array, author: Uint8Array): RowIndex | null {
     for (const table of [this.#tables.changes, this.#tables.lists]) {
       const message = table.messageOf(id, author);
       if (message === null) continue;
@@ -168,7 +168,7 @@ export class RowWriter {
   }
 
   /** Erases a message with all its changes, or a single change, if it is by `author`. */
-  #erase(id: Uint8Array, author: Uint8Array): Place | null {
+  #erase(id: Uint8Array, author: Uint8Array): RowIndex | null {
     const stored = this.#run.find.get(id) as StoredRow | undefined;
     if (stored === undefined) return this.#eraseChange(id, author);
     const [place, , , kind, by, , , , more] = stored;
@@ -187,7 +187,7 @@ export class RowWriter {
     return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED_ROW;
   }
 
-  placeOfMessage(id: Uint8Array): Place | null {
+  placeOfMessage(id: Uint8Array): RowIndex | null {
     return (this.#run.find.get(id) as StoredRow | undefined)?.[0] ?? null;
   }
 }

@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import type { PersonKey, TopicView } from '../../../shared/model.ts';
 import { hasAddress } from '../../../shared/record/link-preview.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import {
   searchableTextOf,
   normalizeForSearch,
@@ -35,9 +35,9 @@ interface SearchScope {
   readonly people: ReadonlyMap<PersonKey, string>;
   readonly topics: readonly TopicView[];
   /** Rows to leave out. */
-  readonly hidden: readonly Place[];
+  readonly hidden: readonly RowIndex[];
   /** Only rows before this place; null for all. */
-  readonly before: Place | null;
+  readonly before: RowIndex | null;
   readonly limit: number;
 }
 
@@ -45,12 +45,12 @@ interface SearchScope {
 export class SearchIndex {
   readonly #run: ReturnType<typeof prepare>;
   readonly #vocabulary: VocabularyTable;
-  readonly #indexedUpTo: () => Place;
+  readonly #indexedUpTo: () => RowIndex;
   /** The indexed version of each text that has changed since the last flush, by message id (hex). */
   readonly #dirty = new Map<string, TextColumns | undefined>();
 
   /** `indexedUpTo` returns the last place that was passed to {@link addRows}. */
-  constructor(db: SqlDatabase, indexedUpTo: () => Place) {
+  constructor(db: SqlDatabase, indexedUpTo: () => RowIndex) {
     this.#run = prepare(db);
     this.#vocabulary = new VocabularyTable(db);
     this.#indexedUpTo = indexedUpTo;
@@ -69,7 +69,10 @@ export class SearchIndex {
     );
     if (query === null) return [];
     const { match, since, until } = query;
-    const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [Place, Place];
+    const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [
+      RowIndex,
+      RowIndex,
+    ];
     const meant = matchingTopicIds(wanted, topics);
     const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
@@ -80,15 +83,17 @@ export class SearchIndex {
   }
 
   /** The first row written at or after this time; null if there is none. */
-  placeFrom(time: number): Place | null {
+  placeFrom(time: number): RowIndex | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
     const now = wallNow();
-    const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as Place | undefined;
+    const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as
+      | RowIndex
+      | undefined;
     return place ?? null;
   }
 
   /** Indexes the texts in this inclusive range of places. */
-  addRows(from: Place, to: Place): void {
+  addRows(from: RowIndex, to: RowIndex): void {
     for (const row of this.#run.texts.all(from, to) as TextColumns[]) this.#addWords(row);
   }
 
@@ -129,7 +134,7 @@ export class SearchIndex {
   }
 
   addDays(changes: readonly FoldChange[]): void {
-    const days = new Map<number, [first: Place, last: Place]>();
+    const days = new Map<number, [first: RowIndex, last: RowIndex]>();
     for (const change of changes) {
       if (change.kind !== 'added') continue;
       const { place, sentAt } = change.row;
@@ -142,7 +147,7 @@ export class SearchIndex {
 
 /** A text row with its author's latest changes. */
 type TextColumns = [
-  place: Place,
+  place: RowIndex,
   authorNumber: number,
   body: Uint8Array,
   edit: Uint8Array | null,
@@ -151,7 +156,7 @@ type TextColumns = [
 ];
 
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
-function wordsToIndex(columns: TextColumns): [Place, string, string, string] {
+function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] {
   const [place, author, body, edit, linkPreviewBody, labels] = columns;
   const [things, linkPreview] = [
     attachmentsInBody(body),

@@ -18,11 +18,11 @@ import {
   SIGNATURE_BYTES,
   TEXT,
 } from '../../../shared/record/record.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type StoredRow = [
-  place: Place,
+  place: RowIndex,
   seq: number,
   id: Uint8Array,
   kind: number,

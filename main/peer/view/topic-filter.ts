@@ -3,7 +3,7 @@
  * like a conversation.
  */
 import type { TopicId } from '../../../shared/model.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
 import type { TopicChange } from './view-messages.ts';
 
@@ -13,7 +13,7 @@ export class TopicViewFilter {
   /** The state at the last emitted change; null before the first. */
   #emitted: {
     readonly view: ViewDatabase;
-    readonly places: Place;
+    readonly places: RowIndex;
     readonly shifts: number;
   } | null = null;
 
@@ -24,7 +24,7 @@ export class TopicViewFilter {
   }
 
   /** The change since the last call. `changed`: the places of modified older rows, in the whole conversation. */
-  changeOf(view: ViewDatabase, changed: readonly Place[]): TopicChange {
+  changeOf(view: ViewDatabase, changed: readonly RowIndex[]): TopicChange {
     const [topic, emitted] = [this.#topic, this.#emitted];
     const [places, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
     this.#emitted = { view, places, shifts };

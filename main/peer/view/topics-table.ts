@@ -7,7 +7,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { idBytes, keyBytes } from './stored-row.ts';
 
 /** Places per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
@@ -63,14 +63,14 @@ export class TopicsTable {
   }
 
   /** Deletes a topic assignment or a move. Returns the place of its row; null unless `author` made it. */
-  remove(id: Uint8Array, author: Uint8Array): Place | null {
-    const place = this.#run.removeMove.get(id, author) as Place | undefined;
+  remove(id: Uint8Array, author: Uint8Array): RowIndex | null {
+    const place = this.#run.removeMove.get(id, author) as RowIndex | undefined;
     if (place !== undefined) this.#applyLastMove(place);
     return place ?? null;
   }
 
   /** Sets a row's topic to that of its last move. */
-  #applyLastMove(place: Place): void {
+  #applyLastMove(place: RowIndex): void {
     const [before, now] = this.#run.topics.get(place) as [TopicId | null, TopicId | null];
     if (before === now) return;
     this.#run.setTopic.run(now, place);
@@ -78,7 +78,7 @@ export class TopicsTable {
     if (now !== null) this.#shift(now, place, 1);
   }
 
-  #shift(topic: TopicId, place: Place, by: 1 | -1): void {
+  #shift(topic: TopicId, place: RowIndex, by: 1 | -1): void {
     this.#run.count.run(topic, blockOf(place), by);
     this.#shifts.set(topic, this.shiftsIn(topic) + 1);
   }
@@ -89,24 +89,24 @@ export class TopicsTable {
   }
 
   /** The number of a topic's rows before a place. */
-  countBefore(topic: TopicId, place: Place): number {
+  countBefore(topic: TopicId, place: RowIndex): number {
     const block = blockOf(place);
     return this.#run.before.get(topic, block, topic, block * BLOCK, place) as number;
   }
 
   /** The places of up to `limit` rows of a topic, from a position on. */
-  placesFrom(topic: TopicId, position: number, limit: number): readonly Place[] {
+  placesFrom(topic: TopicId, position: number, limit: number): readonly RowIndex[] {
     let skipped = position - 1;
     for (const [block, size] of this.#run.blocks.all(topic) as [number, number][]) {
       if (skipped < size)
-        return this.#run.places.all(topic, block * BLOCK, limit, skipped) as Place[];
+        return this.#run.places.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
       skipped -= size;
     }
     return [];
   }
 }
 
-function blockOf(place: Place): number {
+function blockOf(place: RowIndex): number {
   return Math.floor(place / BLOCK);
 }
 

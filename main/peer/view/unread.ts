@@ -4,19 +4,19 @@
  */
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq } from '../../../shared/model.ts';
-import { type Place, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { type RowIndex, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
-export type UnreadColumns = [place: Place, refers: 0 | 1];
+export type UnreadColumns = [place: RowIndex, refers: 0 | 1];
 
 export class UnreadRows {
   readonly #run: ReturnType<typeof prepare>;
-  readonly #placeOf: (seq: Seq) => Place;
+  readonly #placeOf: (seq: Seq) => RowIndex;
 
   /** `placeOf` returns the first row at or after a seq. */
-  constructor(db: SqlDatabase, placeOf: (seq: Seq) => Place) {
+  constructor(db: SqlDatabase, placeOf: (seq: Seq) => RowIndex) {
     this.#run = prepare(db);
     this.#placeOf = placeOf;
   }

@@ -23,7 +23,7 @@ import {
   type ViewState,
 } from '../../../shared/view/fold.ts';
 import {
-  type Place,
+  type RowIndex,
   type ProtocolSummary,
   type Row,
   TOPIC_UNREAD_MAX,
@@ -124,7 +124,7 @@ export class ViewDatabase {
   }
 
   /** The place of the last row; 0 without any. */
-  get places(): Place {
+  get places(): RowIndex {
     return this.#state.view.places;
   }
 
@@ -146,7 +146,7 @@ export class ViewDatabase {
     entries: readonly Entry[],
     seen: CommitTiming,
     decided = NOTHING_DECIDED,
-  ): readonly Place[] | 'foreign' {
+  ): readonly RowIndex[] | 'foreign' {
     const { hash, view } = this.#state;
     const [first] = entries;
     if (first?.seq === view.seq && hash !== '' && hexOf(first.hash) !== hash) return 'foreign';
@@ -169,7 +169,7 @@ export class ViewDatabase {
   }
 
   /** Applies deletions that are not final yet. Returns the places of the modified rows. */
-  erase(deletions: readonly Deletion[]): readonly Place[] {
+  erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     this.#begin();
     const places = this.#writer.erase(deletions);
     this.#search.flush();
@@ -211,13 +211,13 @@ export class ViewDatabase {
   }
 
   /** Up to `limit` rows from a place on. */
-  rows(from: Place, limit: number): Row[] {
+  rows(from: RowIndex, limit: number): Row[] {
     const found = this.#run.read.all(from, from + limit - 1) as StoredRow[];
     return found.map((stored) => this.#read(stored));
   }
 
   /** The place of the first row at or after this seq; one past the last row if there is none. */
-  placeOf(seq: Seq): Place {
+  placeOf(seq: Seq): RowIndex {
     // A binary search. No row has a lower seq than its place.
     let [low, high] = [1, Math.min(this.places + 1, seq)];
     while (low < high) {
@@ -235,9 +235,9 @@ export class ViewDatabase {
   }
 
   /** Counts the messages by others strictly between two places. */
-  messagesBetween(after: Place, before: Place, self: PeerKey): SkippedRows | null {
+  messagesBetween(after: RowIndex, before: RowIndex, self: PeerKey): SkippedRows | null {
     const found = this.#run.between.get(after, before, keyBytes(self));
-    const [count, first] = found as [number, Place | null];
+    const [count, first] = found as [number, RowIndex | null];
     return first === null ? null : { count, first };
   }
 
@@ -269,14 +269,14 @@ export class ViewDatabase {
   }
 
   /** Up to `limit` rows of a topic from a position on. Their `place` is their position in the topic. */
-  rowsIn(topic: TopicId, from: Place, limit: number): Row[] {
+  rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
     const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
     const found = this.#run.readAt.all(places) as StoredRow[];
     return found.map((stored, i) => ({ ...this.#read(stored), place: from + i, protocol: null }));
   }
 
   /** The number of a topic's rows before a place; by default, all of them. */
-  countIn(topic: TopicId, before: Place = this.places + 1): number {
+  countIn(topic: TopicId, before: RowIndex = this.places + 1): number {
     return this.#topics.countBefore(topic, before);
   }
 
@@ -297,7 +297,7 @@ export class ViewDatabase {
   }
 
   /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
-  listNotificationsFor(self: PersonKey, places: readonly Place[], since: Seq): ListNotice[] {
+  listNotificationsFor(self: PersonKey, places: readonly RowIndex[], since: Seq): ListNotice[] {
     return places.flatMap((place) => {
       const stored = this.#run.list.get(place) as StoredRow | undefined;
       if (stored === undefined) return [];

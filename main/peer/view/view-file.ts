@@ -1,7 +1,7 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
 import { EMPTY_VIEW, type ViewState } from '../../../shared/view/fold.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
@@ -65,7 +65,7 @@ export interface StoredViewState {
   /** Chain hash of the last applied entry, hex; empty if unknown. */
   readonly hash: string;
   /** Rows up to this place are in the search index. */
-  readonly indexed: Place;
+  readonly indexed: RowIndex;
 }
 
 /** Opens or creates the view of `group` (hex) and passes it to `begin`. If that throws, the file is closed. */

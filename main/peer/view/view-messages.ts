@@ -17,7 +17,7 @@ import type {
 import type { Decisions } from '../../../shared/record/roster.ts';
 import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
 import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
-import type { Place, ProtocolSummary, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, ProtocolSummary, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 
 /** The log that a view projects. */
@@ -79,7 +79,7 @@ export interface ViewChange {
   /** Seq of the last applied entry. */
   readonly seq: Seq;
   /** The place of the last row. */
-  readonly places: Place;
+  readonly places: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolSummary | null;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
@@ -104,7 +104,7 @@ export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'places' | 'ro
 /** The result type of each query. */
 export interface ViewAnswers {
   readonly rows: readonly Row[];
-  readonly place: Place;
+  readonly place: RowIndex;
   readonly unread: Unread;
   readonly 'unread-in': Readonly<Record<TopicId, number>>;
   readonly show: null;
@@ -118,7 +118,7 @@ export type ViewQuery =
   /** Rows from a place on. In every query that has a `topic`, places are positions within that topic. */
   | {
       readonly kind: 'rows';
-      readonly from: Place;
+      readonly from: RowIndex;
       readonly limit: number;
       readonly topic?: TopicId | undefined;
     }
@@ -141,7 +141,7 @@ export type ViewQuery =
 export interface ViewSearchQuery {
   readonly query: string;
   /** Only rows before this place; null for all. */
-  readonly before: Place | null;
+  readonly before: RowIndex | null;
   readonly limit: number;
   /** Display names from the renderer. Other people are matched by their names in the log. */
   readonly names?: ReadonlyMap<PersonKey, string>;

@@ -20,7 +20,7 @@ import {
 } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { rowCount } from '../../store/conversation/rows.ts';
@@ -209,7 +209,7 @@ type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;
 
 /** A scroll position: a row and its offset from the top of the viewport, px. A null offset centres the row. */
 interface ScrollAnchor {
-  readonly place: Place;
+  readonly place: RowIndex;
   readonly below: number | null;
 }
 
@@ -217,7 +217,7 @@ interface ScrollAnchor {
  * State of the virtual list: band, scroll position and jumps. `missed` is the first missed message, until the user has
  * read to the end; null if there is none.
  */
-function useList(conversation: ConversationState, missed: Place | null) {
+function useList(conversation: ConversationState, missed: RowIndex | null) {
   const total = rowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const scroll = useScrollState(total, missed);
@@ -269,7 +269,7 @@ function useList(conversation: ConversationState, missed: Place | null) {
 type ScrollState = ReturnType<typeof useScrollState>;
 
 /** The band that is laid out, the pending jump, and the position to hold. */
-function useScrollState(total: number, missed: Place | null) {
+function useScrollState(total: number, missed: RowIndex | null) {
   const opening = missed === null ? endBand(total) : bandAround(missed, total);
   const [band, setBand] = useState<Band>(opening);
   const [atEnd, setAtEnd] = useState(true);
@@ -323,7 +323,7 @@ function useScrollState(total: number, missed: Place | null) {
 function useScrollEffects(
   scroller: RefObject<HTMLDivElement | null>,
   { count: length, virtualizer }: ReturnType<typeof useRows>,
-  scroll: ScrollState & { readonly missed: Place | null; readonly total: number },
+  scroll: ScrollState & { readonly missed: RowIndex | null; readonly total: number },
 ) {
   const { atEnd, band, jumping, missed, setAtEnd, setJumping, setWanted, total, wanted } = scroll;
   /** Index of the first missed message in the band; past the band's end if there is none. */
@@ -517,7 +517,7 @@ function useLoadedRange(
     readonly band: Band;
     readonly setBand: (band: Band) => void;
     readonly total: number;
-    readonly places: Place;
+    readonly places: RowIndex;
     readonly jumping: Jump;
   },
 ): void {

@@ -1,12 +1,12 @@
 /** Maps the DOM text selection to conversation rows, through each row's `data-place` attribute. */
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import type { RowRange } from '../../store/conversation/rows.ts';
 
 /**
  * The rows that contain the ends of the selection. As long as these stay mounted, the browser keeps the selection
  * however far the user scrolls.
  */
-export function endsOfSelection(list: HTMLElement | null): readonly Place[] {
+export function endsOfSelection(list: HTMLElement | null): readonly RowIndex[] {
   const range = selectedRange();
   if (list === null || range === null) return [];
   return [range.startContainer, range.endContainer]
@@ -15,7 +15,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly Place[] {
 }
 
 /** The selected rows, if there are several. `last` is the position of the conversation's last row. */
-export function selectedIn(list: HTMLElement | null, last: Place): RowRange | null {
+export function selectedIn(list: HTMLElement | null, last: RowIndex): RowRange | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;
   const [rows] = list.children;
@@ -41,7 +41,7 @@ function slotOf(node: Node): HTMLElement | null {
   return element?.closest<HTMLElement>('[data-place]') ?? null;
 }
 
-function placeOf(slot: HTMLElement): Place {
+function placeOf(slot: HTMLElement): RowIndex {
   return Number(slot.dataset['place']);
 }
 

@@ -1,6 +1,6 @@
 /** Marks messages as read while the user scrolls through them, so that the next visit starts where this one has ended. */
 import { useEffect } from 'react';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import type { RowVirtualizer } from './virtual-rows.tsx';
 
@@ -10,7 +10,7 @@ const DWELL_MS = 500;
 /** `first` is the place of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */
 export function useReadProgress(
   virtualizer: RowVirtualizer,
-  first: Place,
+  first: RowIndex,
   isReading: boolean,
 ): void {
   const { readUpTo } = useActions();

@@ -2,7 +2,7 @@
 import type { ReactVirtualizer, VirtualItem } from '@tanstack/react-virtual';
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
 import type { Band } from '../../store/conversation/virtual-range.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
@@ -101,7 +101,7 @@ export function VirtualRows(props: {
 interface SlotProps extends ConversationRowProps {
   /** The row's index in the band. */
   readonly index: number;
-  readonly place: Place;
+  readonly place: RowIndex;
   readonly isNearEnd: boolean;
   /** Offset from the top of the slots' container, px. */
   readonly top: number;
@@ -138,7 +138,7 @@ const Slot = memo(function Slot(props: SlotProps) {
 });
 
 /** Position of the briefly highlighted jump target; `fade` ends the highlight. */
-function useJumpHighlight(): { readonly highlighted: Place | null; readonly fade: () => void } {
+function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly fade: () => void } {
   const destination = useChat((state) => state.destination);
   const [faded, setFaded] = useState<ScrollRequest | null>(null);
   const isNew = destination !== faded && destination?.kind === 'row';

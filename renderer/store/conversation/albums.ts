@@ -2,7 +2,7 @@
  * Lays out an author's consecutive pictures as an album, several per line. Each picture keeps its own row, sequence
  * number and actions; only the last of a line takes vertical space. Pure.
  */
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
 import type { ConversationState } from './conversation.ts';
 import { continuesGroup, isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
@@ -33,10 +33,10 @@ export const SINGLE_TILE: AlbumTile = {
 const SCAN_ROWS_MAX = 300;
 
 interface Range {
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: RowIndex;
+  readonly to: RowIndex;
   /** Whether a divider is above this row, which starts a new album. */
-  readonly isApart: (row: ShownRow, place: Place) => boolean;
+  readonly isApart: (row: ShownRow, place: RowIndex) => boolean;
 }
 
 /** The album position of each row in a range. */
@@ -44,7 +44,7 @@ export function tilesIn(
   conversation: ConversationState,
   { from, isApart, to }: Range,
 ): readonly AlbumTile[] {
-  const joins = (place: Place): boolean => {
+  const joins = (place: RowIndex): boolean => {
     const row = rowAt(conversation, place);
     return joinsAlbum(row, rowAt(conversation, place - 1)) && !isApart(row, place);
   };

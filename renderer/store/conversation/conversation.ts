@@ -11,7 +11,7 @@ import {
   orderPending,
   type PendingOrder,
 } from '../../../shared/view/pending-order.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
 
 /** Rows per page, and per `load-rows` request. */
@@ -35,7 +35,7 @@ export interface ConversationState extends Omit<ConversationView, 'rows'> {
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly foldedPending: FoldedPending;
   /** Position of the viewport, which decides eviction. */
-  readonly viewport: Place;
+  readonly viewport: RowIndex;
 }
 
 export const EMPTY_CONVERSATION: ConversationState = {
@@ -70,12 +70,12 @@ export function topicFilterOf({ topic }: Pick<ConversationState, 'topic'>): {
 }
 
 /** The index of the page that holds a position. */
-export function pageOf(place: Place): number {
+export function pageOf(place: RowIndex): number {
   return Math.floor((place - 1) / PAGE_SIZE);
 }
 
 /** The stored final row at a position, if it is loaded. */
-export function finalRowAt({ pages }: ConversationState, place: Place): Row | undefined {
+export function finalRowAt({ pages }: ConversationState, place: RowIndex): Row | undefined {
   return pages.get(pageOf(place))?.[(place - 1) % PAGE_SIZE];
 }
 
@@ -147,7 +147,7 @@ export function withOrder(conversation: ConversationState, order: PendingOrder):
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
-export function withViewport(conversation: ConversationState, place: Place): ConversationState {
+export function withViewport(conversation: ConversationState, place: RowIndex): ConversationState {
   return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
 }
 

@@ -1,6 +1,6 @@
 /** The action that forwards a message; a picture is forwarded with its whole album. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Place } from '../../../shared/view/row.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState, DialogState } from '../chat-state.ts';
@@ -38,7 +38,7 @@ async function albumOf(
   const start = placeOf(conversation, message.id);
   if (start === null) return [message];
 
-  async function load(place: Place): Promise<ShownRow> {
+  async function load(place: RowIndex): Promise<ShownRow> {
     if (place <= conversation.places && finalRowAt(conversation, place) === undefined) {
       const from = pageOf(place) * PAGE_SIZE + 1;
       const rows = await loadRows({ from, limit: PAGE_SIZE, ...topicFilterOf(conversation) });

@@ -3,7 +3,7 @@ import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.t
 import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import { isVoice } from '../../../shared/record/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { textWithResult } from '../../../shared/view/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
 import type { ConversationState, RowPage } from './conversation.ts';
@@ -55,7 +55,7 @@ export function messageById(
 }
 
 /** The position of a loaded or pending message; null for others. */
-export function placeOf(conversation: ConversationState, id: MessageId): Place | null {
+export function placeOf(conversation: ConversationState, id: MessageId): RowIndex | null {
   const { foldedPending, places } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return places + pending + 1;

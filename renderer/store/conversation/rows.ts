@@ -9,7 +9,12 @@ import type { List } from '../../../shared/record/list.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
 import { rowAsText } from '../../../shared/view/row-text.ts';
-import type { MessageRowContent, Place, ProtocolSummary, Row } from '../../../shared/view/row.ts';
+import type {
+  MessageRowContent,
+  RowIndex,
+  ProtocolSummary,
+  Row,
+} from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
@@ -80,7 +85,7 @@ export function rowCount({ foldedPending, places }: ConversationState): number {
 }
 
 /** The row at a position. */
-export function rowAt(conversation: ConversationState, place: Place): ShownRow {
+export function rowAt(conversation: ConversationState, place: RowIndex): ShownRow {
   const { foldedPending, places } = conversation;
   if (place > places) {
     const pending = foldedPending.rows[place - places - 1];
@@ -107,7 +112,7 @@ export interface RowWithContext {
   readonly end: ProtocolSummary | null;
 }
 
-export function rowWithContext(conversation: ConversationState, place: Place): RowWithContext {
+export function rowWithContext(conversation: ConversationState, place: RowIndex): RowWithContext {
   const { pendingJoins } = conversation.foldedPending;
   const row = rowAt(conversation, place);
   return {
@@ -121,7 +126,7 @@ export function rowWithContext(conversation: ConversationState, place: Place): R
 }
 
 /** The position of the newest loaded message; system notes may follow it. */
-export function newestMessagePlace(conversation: ConversationState): Place {
+export function newestMessagePlace(conversation: ConversationState): RowIndex {
   let place = rowCount(conversation);
   while (place > 1 && rowAt(conversation, place).kind === 'system') place -= 1;
   return place;
@@ -151,8 +156,8 @@ export function newestOwnMessage(
 
 /** An inclusive range of row positions. */
 export interface RowRange {
-  readonly from: Place;
-  readonly to: Place;
+  readonly from: RowIndex;
+  readonly to: RowIndex;
 }
 
 /** The rows of a span, if all are loaded. */
@@ -223,10 +228,10 @@ function messageIn(
  */
 export function latestTimestampsAbove(
   conversation: ConversationState,
-  { from, to, until }: { readonly from: Place; readonly to: Place; readonly until: number },
+  { from, to, until }: { readonly from: RowIndex; readonly to: RowIndex; readonly until: number },
 ): readonly number[] {
   const { newestIn, foldedPending, places } = conversation;
-  const writtenAt = (place: Place): number => {
+  const writtenAt = (place: RowIndex): number => {
     const row =
       place > places ? foldedPending.rows[place - places - 1] : finalRowAt(conversation, place);
     return row !== undefined && row.sentAt < until ? row.sentAt : 0;
@@ -246,7 +251,7 @@ export function latestTimestampsAbove(
   return found;
 }
 
-function placesOn(page: number): readonly Place[] {
+function placesOn(page: number): readonly RowIndex[] {
   return Array.from({ length: PAGE_SIZE }, (_, slot) => page * PAGE_SIZE + slot + 1);
 }
 

@@ -1,6 +1,6 @@
 /** Keeps the unread divider above all new messages while pending ones change their positions. Pure. */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import type { Place, Row } from '../../../shared/view/row.ts';
+import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import type { AttentionState, ChatState } from '../chat-state.ts';
 import type { ConversationState } from './conversation.ts';
 
@@ -10,7 +10,7 @@ export interface DividerChange {
   /** The final rows that have just changed. */
   readonly final?: readonly Row[];
   /** Other members' messages that are shown for the first time. The id is null for a batch whose rows are not loaded. */
-  readonly arrived: readonly { readonly id: MessageId | null; readonly place?: Place }[];
+  readonly arrived: readonly { readonly id: MessageId | null; readonly place?: RowIndex }[];
 }
 
 /**
