@@ -173,14 +173,14 @@ export class MailAdmitter {
       onAdmitted(request, true);
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
-      void outbox.sendSilently(
+      void outbox.trySendAutomatic(
         admissionTypeOf(admission),
         encodeAdmission(admission),
         verdict.sentAt,
       );
       if (isLearner)
-        void outbox.sendSilently(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-      const isStored = await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(keys));
+        void outbox.trySendAutomatic(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+      const isStored = await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(keys));
       if (!isStored) continue;
       this.#deliverGreetings(keys.member, greetings);
     }

@@ -523,7 +523,7 @@ export class MailService {
     if (own !== null) state.data.joining = null;
     else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {
       this.#hasPublishedKeys = true;
-      void outbox.sendSilently(
+      void outbox.trySendAutomatic(
         MAILBOX_KEY,
         encodeMailKeys(signedMailKeys(this.#keys, network.member)),
       );

@@ -100,7 +100,7 @@ export class Mailbox {
       return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
     // The consent to the file servers ends with the mailbox.
     if (unique.length === 0 && this.#roster.fileServers.length > 0)
-      void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
+      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
   }
 
@@ -287,12 +287,12 @@ export class Mailbox {
     };
     const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
     if (storeIfChanged('chosen', relays) && this.#roster.relays.join() !== relays.join())
-      void outbox.sendSilently(MAILBOX, encodeRelayChoice({ relays }));
+      void outbox.trySendAutomatic(MAILBOX, encodeRelayChoice({ relays }));
     if (
       storeIfChanged('chosenServers', servers) &&
       this.#roster.fileServers.join() !== servers.join()
     )
-      void outbox.sendSilently(FILE_SERVERS, encodeFileServerChoice({ servers }));
+      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }
 
   /** Called after each turn of the replica. */
@@ -337,7 +337,7 @@ export class Mailbox {
     const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
     for (const { key } of fresh) this.#voters.add(key);
     if (fresh.length > 0 && entry.author === group.self && this.isOn)
-      void outbox.sendSilently(CHECKPOINT, encodeCheckpointRecord(entry));
+      void outbox.trySendAutomatic(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 
   async close(): Promise<void> {
@@ -446,7 +446,7 @@ export class Mailbox {
     )
       return;
     this.#hasWithdrawn = true;
-    if (!(await outbox.sendSilently(MAILBOX_KEY, encodeMailKeys(null)))) return;
+    if (!(await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(null)))) return;
     if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
   }
 

@@ -23,7 +23,7 @@ const RECIPIENTS_MAX = 32;
 export interface PushRecordPublisherDeps extends MailRosterDeps {
   readonly identity: Identity;
   readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
-  readonly outbox: Pick<Outbox, 'sendSilently'>;
+  readonly outbox: Pick<Outbox, 'trySendAutomatic'>;
   readonly transport: PushTransport | null;
 }
 
@@ -75,7 +75,10 @@ export class PushRecordPublisher {
 
   async #write(sealed: SealedSubscription | null): Promise<void> {
     this.#isWriting = true;
-    const isAccepted = await this.#deps.outbox.sendSilently(PUSH, encodeSealedSubscription(sealed));
+    const isAccepted = await this.#deps.outbox.trySendAutomatic(
+      PUSH,
+      encodeSealedSubscription(sealed),
+    );
     this.#isWriting = false;
     if (isAccepted) this.reconcile();
   }

@@ -30,7 +30,7 @@ const AUTHOR_MS = 30_000;
 export interface FileSenderDeps extends BlobContext {
   readonly files: LocalFiles;
   readonly history: Pick<History, 'isErased'>;
-  readonly outbox: Pick<Outbox, 'sendSilently'>;
+  readonly outbox: Pick<Outbox, 'trySendAutomatic'>;
   readonly uploader: BlobUploader;
 }
 
@@ -242,7 +242,7 @@ export class FileSender {
         // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
-          pointing ??= outbox.sendSilently(
+          pointing ??= outbox.trySendAutomatic(
             BLOB_POINTER,
             encodeBlobPointer({ target: message, parts: upload.parts }),
           );

@@ -94,7 +94,7 @@ export class DeviceCommands {
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
     const { made, ticket } = this.#create({ device, until, uses });
-    if (!(await outbox.sendSilently(DEVICE_INVITE, encodeInvite(made))))
+    if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [group.roster?.invites.get(made.key), membership.linkWith(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);

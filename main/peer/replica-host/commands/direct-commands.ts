@@ -56,7 +56,7 @@ export class DirectCommands {
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
     if (!invite.ok) return invite;
     const terms = encodeDirectTerms({ ...addressee, invite: invite.value.key });
-    return (await outbox.sendSilently(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
+    return (await outbox.trySendAutomatic(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
   }
 
   /** The chat's invite link with the current addresses; null except on the device that has begun it. */
@@ -77,6 +77,6 @@ export class DirectCommands {
 
   /** Resolves with false if it was not stored. */
   addAlias(alias: Uint8Array): Promise<boolean> {
-    return this.#deps.outbox.sendSilently(ALIAS, alias);
+    return this.#deps.outbox.trySendAutomatic(ALIAS, alias);
   }
 }

@@ -94,7 +94,8 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.listenBeyondLoopback();
     const made = createInvite(identity, terms);
-    if (!(await outbox.sendSilently(INVITE, encodeInvite(made)))) return err(CLOSED_BEFORE_STORED);
+    if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(made))))
+      return err(CLOSED_BEFORE_STORED);
     clocks.check();
     const view = this.invites().find(({ key }) => key === made.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
@@ -193,7 +194,7 @@ export class MembershipCommands implements MembershipHandlers {
         invite.key === usedInvite ||
         (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
-      void this.#deps.outbox.sendSilently(REVOCATION, encodeKey(invite.key));
+      void this.#deps.outbox.trySendAutomatic(REVOCATION, encodeKey(invite.key));
     }
   }
 

@@ -24,7 +24,7 @@ export interface SendRequest {
   /** Receives the outcome. If null, a refusal is emitted as an error event instead. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
-  readonly isSilent?: true;
+  readonly isAutomatic?: true;
 }
 
 export interface OutboxHandlers {
@@ -86,10 +86,13 @@ export class Outbox {
    * Like {@link send}, for a record that the peer writes by itself: no `accepted` event, and wall-clock time. Resolves
    * with false if it was refused.
    */
-  sendSilently(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+  trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue({ type, content, sentAt }, { correlationId: undefined, settle, isSilent: true });
+      this.enqueue(
+        { type, content, sentAt },
+        { correlationId: undefined, settle, isAutomatic: true },
+      );
     });
   }
 
@@ -130,7 +133,7 @@ export class Outbox {
     if (request === undefined) return;
     this.#submitted.delete(id);
     const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
-    if (request.isSilent !== true) this.#handlers.accepted(pending, request.correlationId);
+    if (request.isAutomatic !== true) this.#handlers.accepted(pending, request.correlationId);
     request.settle?.(ok(id));
     this.#notifyIfDrained();
   }

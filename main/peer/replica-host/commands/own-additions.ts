@@ -103,7 +103,7 @@ export class OwnAdditions {
     const deleted = this.#delete(message, deletion.value, correlationId);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
-      if (record.ok) void outbox.sendSilently(record.value.type, record.value.content);
+      if (record.ok) void outbox.trySendAutomatic(record.value.type, record.value.content);
     }
     return deleted;
   }
@@ -191,7 +191,7 @@ export class OwnAdditions {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
     for (const id of this.#takeUndeletedAdditions(message))
-      void outbox.sendSilently(DELETION, encodeDeletion(id));
+      void outbox.trySendAutomatic(DELETION, encodeDeletion(id));
   }
 
   /** Returns the additions that are not deleted yet. The caller must delete them. */

@@ -234,7 +234,7 @@ export class GroupState {
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
       isRefused: (peer) => this.refusalFor(peer) !== null,
-      writeRecord: (type, content) => outbox.sendSilently(type, content),
+      writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
   }

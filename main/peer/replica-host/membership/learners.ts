@@ -58,6 +58,6 @@ export class Learners {
     const { member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;
-    void outbox.sendSilently(LEARNER, encodeLearner({ member, isLearner }));
+    void outbox.trySendAutomatic(LEARNER, encodeLearner({ member, isLearner }));
   }
 }

@@ -151,7 +151,7 @@ export class Members {
     const own = this.#features.get(group.self) ?? 0;
     if (this.#hasAnnouncedFeatures || this.#profile.featuresOf(group.self) === own) return;
     this.#hasAnnouncedFeatures = true;
-    void outbox.sendSilently(FEATURES, encodeFeatures(own));
+    void outbox.trySendAutomatic(FEATURES, encodeFeatures(own));
   }
 
   #isOnlyIndirectlyReachable(id: PeerId, peers: readonly PeerView[]): boolean {
