@@ -54,7 +54,11 @@ function post(member: (typeof members)[number], now: number): void {
     sentAt: now,
     recipients: members.map(({ sender }) => recipientOf(sender.key)),
     receipt: { commit: 0, promised, seen: 0, heads, wantsRefill: false, readTo: 0 },
-    ...{ run: null, checkpoints: [], messages: [], fork: new Uint8Array(0), welcome: null },
+    run: null,
+    checkpoints: [],
+    messages: [],
+    fork: new Uint8Array(0),
+    welcome: null,
   };
   const overhead = encodeLetter(blank).length + LETTER_OVERHEAD;
   const fillBytes = envelopeCapacity(MEMBERS, FILLED_ENVELOPE_BYTES) - overhead;

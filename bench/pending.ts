@@ -50,12 +50,15 @@ const backlog = Array.from({ length: count }, (_, i) => text(i + 1));
 const deletion = message(count + 1, { kind: 'deletion', message: idOf(count + 1 - AUTHORS) });
 const wanted = parseSearch('harbour');
 const empty = {
-  ...{ title: '', group: '', names: new Map(), commit: 0, places: 0, onRead: () => undefined },
-  ...{
-    readEntries: async () => new Uint8Array(0),
-    readRows: async () => [],
-    findRows: async () => [],
-  },
+  title: '',
+  group: '',
+  names: new Map(),
+  commit: 0,
+  places: 0,
+  onRead: () => undefined,
+  readEntries: async () => new Uint8Array(0),
+  readRows: async () => [],
+  findRows: async () => [],
 };
 
 await measure(`show ${count} that arrive at once`, () => show(backlog.map((one) => ({ ...one }))));

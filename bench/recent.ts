@@ -52,7 +52,9 @@ const report = (what: string): void =>
 const loaded = Promise.withResolvers<void>();
 const newcomer = await start(
   {
-    ...{ id: 100, data: join(scratch, 'newcomer'), invite: invite.value.link },
+    id: 100,
+    data: join(scratch, 'newcomer'),
+    invite: invite.value.link,
     onFinal: (entries) => {
       if ((entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();
     },

@@ -98,18 +98,21 @@ export async function makeAppData(data: string, messages: number, port: number):
   mkdirSync(folder, { recursive: true });
   const store = await openHistory(folder, messages);
   const group = {
-    ...{ ref: 'long', group: Buffer.from(GROUP_ID).toString('hex'), title: 'Years' },
-    ...{ id: 1, name: 'Ada', host: '127.0.0.1', port },
-    ...{
-      openedAt: 1,
-      activeAt: 1,
-      readTo: lastOf(messages),
-      announced: null,
-      joinedAt: 1,
-      people: {},
-      compared: [],
-      diverged: false,
-    },
+    ref: 'long',
+    group: Buffer.from(GROUP_ID).toString('hex'),
+    title: 'Years',
+    id: 1,
+    name: 'Ada',
+    host: '127.0.0.1',
+    port,
+    openedAt: 1,
+    activeAt: 1,
+    readTo: lastOf(messages),
+    announced: null,
+    joinedAt: 1,
+    people: {},
+    compared: [],
+    diverged: false,
   };
   // All other settings keep their defaults.
   writeFileSync(join(data, 'lockstep.json'), JSON.stringify({ version: 1, groups: [group] }));

@@ -306,7 +306,8 @@ describe('the conversation', () => {
       admits(1),
     ];
     const members = [1, 2, 3].map((id) => ({
-      ...{ ...member(id), voter: id === 1 },
+      ...member(id),
+      voter: id === 1,
       ...(id !== 1 && { invitedBy: keyOf(1) }),
     }));
     show({ snapshot: { ...conversation({ members }), pending } });

@@ -98,13 +98,19 @@ describe('events and commands', () => {
     expect(peer.final.slice(0, 3)).toEqual([
       {
         ...common,
-        ...{ seq: 1, epoch: [0, 1], kind: 'voters', text: null },
+        seq: 1,
+        epoch: [0, 1],
+        kind: 'voters',
+        text: null,
         voters: [{ id: 1, key: ready.key, name: 'peer_1', address }],
       },
       { ...common, seq: 2, epoch: [1, 1], kind: 'leader', text: null },
       {
         ...common,
-        ...{ seq: 3, epoch: [1, 1], kind: 'message', text: 'hello\nworld "ü" 🙂' },
+        seq: 3,
+        epoch: [1, 1],
+        kind: 'message',
+        text: 'hello\nworld "ü" 🙂',
         message: accepted.message,
       },
     ]);

@@ -131,7 +131,11 @@ for (const step of [packProgram, packFolders, packMail]) {
 
 // The helpers for apps and browsers work only inside a test.
 const vitest = await startVitest('test', [], {
-  ...{ root, config: false, watch: false, testTimeout: 180_000, expect: { poll: WINDOW_POLL } },
+  root,
+  config: false,
+  watch: false,
+  testTimeout: 180_000,
+  expect: { poll: WINDOW_POLL },
   include: ['e2e/processes/make-app-fixtures.ts'],
 });
 await vitest.close();

@@ -86,16 +86,14 @@ test('the older version shows a topic’s messages, and its export of a list ver
 async function openLaterPeer(id: number, invite: string): Promise<Peer> {
   const opened = await openPeer(
     {
-      ...{
-        data: temporaryFolder(),
-        id,
-        host: '127.0.0.1',
-        port: 0,
-        seeds: [],
-        invite,
-        code: null,
-        name: null,
-      },
+      data: temporaryFolder(),
+      id,
+      host: '127.0.0.1',
+      port: 0,
+      seeds: [],
+      invite,
+      code: null,
+      name: null,
       features: OWN_FEATURES | (1 << 20),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
       log: createLogger({ level: 'error', write: () => {} }),

@@ -30,7 +30,9 @@ test('the holder of an expired invite learns neither the listener’s identity n
     const { group: id, ticket } = parsed.value;
     const { port } = await group.peer(1).event('ready');
     const stranger = await RawPeer.dial({
-      ...{ id: 9, port, group: id },
+      id: 9,
+      port,
+      group: id,
       credentials: (who) => ({ kind: 'invited', admission: admissionFromTicket(ticket, who) }),
     });
     closing.push(() => stranger.destroy());

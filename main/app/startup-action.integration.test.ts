@@ -159,8 +159,10 @@ test('a group that the user has selected meanwhile stays selected', async () => 
 
 describe('an invite on the clipboard', () => {
   const invitation = formatInvite({
-    ...{ group: new Uint8Array(16).fill(1), ticket: ticketBy(founder) },
-    ...{ name: 'Lake weekend', seeds: ['1:10.0.0.1:6001'] },
+    group: new Uint8Array(16).fill(1),
+    ticket: ticketBy(founder),
+    name: 'Lake weekend',
+    seeds: ['1:10.0.0.1:6001'],
   });
 
   /** The app ends, and starts again. */

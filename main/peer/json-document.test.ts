@@ -19,7 +19,9 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 function open(): JsonDocument<{ isOpen: boolean }> {
   return new JsonDocument({
-    ...{ folder, name: 'door.json', schema: v.object({ isOpen: v.boolean() }) },
+    folder,
+    name: 'door.json',
+    schema: v.object({ isOpen: v.boolean() }),
     empty: { isOpen: true },
     cautious: () => ({ isOpen: false }),
     damage: { report: ({ about }) => void reported.push(about) },

@@ -300,8 +300,17 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       if (row.kind !== 'text' || row.file === undefined) return [];
       const { digest, size } = row.file;
       const state: FileState = {
-        ...{ digest, size, here: 0, sources: 0, repairs: 0, holders: [], mail: { kind: 'gone' } },
-        ...{ isWanted: true, isHeldBack: false, isPlayedOrOwn: false, isUndelivered: false },
+        digest,
+        size,
+        here: 0,
+        sources: 0,
+        repairs: 0,
+        holders: [],
+        mail: { kind: 'gone' },
+        isWanted: true,
+        isHeldBack: false,
+        isPlayedOrOwn: false,
+        isUndelivered: false,
       };
       return [[row.id, state] as const];
     });

@@ -26,8 +26,16 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const [pending, now] = [[], { wall: START, monotonic: 0 }];
   const plan = (given = {}, log = []) => {
     const planning = machine.plan({
-      ...{ now, pending, detached: new Set(), committed: new Set(), canWelcome: true },
-      ...{ hasQuorum: false, isPoster: true, isFlushing: false, readTo: 0, ringDuty: 'none' },
+      now,
+      pending,
+      detached: new Set(),
+      committed: new Set(),
+      canWelcome: true,
+      hasQuorum: false,
+      isPoster: true,
+      isFlushing: false,
+      readTo: 0,
+      ringDuty: 'none',
       relays: machine.relays.map((url) => ({ url, state: 'read', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,
@@ -37,7 +45,11 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
     return step.value;
   };
   const letterOf = (sender, part) => ({
-    ...{ sender: sender.member, messages: [], run: null, welcome: null, ...part },
+    sender: sender.member,
+    messages: [],
+    run: null,
+    welcome: null,
+    ...part,
     recipients: machine.group.devices.map(({ member }) => recipientOf(member.key)),
     receipt: { commit: 0, seen: 0, heads: [], wantsRefill: false, ...part.receipt },
   });

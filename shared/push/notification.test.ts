@@ -10,8 +10,12 @@ const SUBSCRIPTION: Subscription = {
     auth: 'a'.repeat(22),
     vapidKey: 'v'.repeat(43),
   },
-  ...{ navigate: 'https://site.invalid/app/#group=g', tag: 'g', notice: 'Neue Nachricht' },
-  ...{ level: 'all', muted: [], previews: true },
+  navigate: 'https://site.invalid/app/#group=g',
+  tag: 'g',
+  notice: 'Neue Nachricht',
+  level: 'all',
+  muted: [],
+  previews: true,
 };
 const MESSAGE = { groupName: 'Lake', author: 'Ada', text: 'Who brings **bread**?' };
 

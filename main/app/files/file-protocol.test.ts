@@ -90,7 +90,8 @@ test.each([
   const whole = png(100);
   const from = Number(/^bytes (\d+)/.exec(place)?.[1] ?? 0);
   expect(await ask(whole, range)).toMatchObject({
-    ...{ status, range: place },
+    status,
+    range: place,
     body: whole.subarray(from, from + length),
   });
 });

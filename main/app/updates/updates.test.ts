@@ -29,8 +29,12 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
   };
   const log = createLogger({ level: 'silent' });
   const made = new Updates({
-    ...{ load: async () => updater, canInstall: true, log, changed: note('changed') },
-    ...{ quit: note('quit'), restart: note('restarted') },
+    load: async () => updater,
+    canInstall: true,
+    log,
+    changed: note('changed'),
+    quit: note('quit'),
+    restart: note('restarted'),
     ...part,
   });
   return { told, updater, updates: made, accept: () => made.accept(note('page opened')) };

@@ -60,8 +60,14 @@ test.each<[string, Message, object]>([
   writeEntryFields(bytes, story([1], said)[1] as never, by.person);
   const final = JSON.parse(`{${bytes.take().toString()}}`) as object;
   expect(final).toEqual({
-    ...{ seq: 2, epoch: [4, 1], kind: 'message', message: idOf(2), ...by, text: null },
-    ...{ sentAt: expect.any(Number) as number, hash: expect.any(String) as string },
+    seq: 2,
+    epoch: [4, 1],
+    kind: 'message',
+    message: idOf(2),
+    ...by,
+    text: null,
+    sentAt: expect.any(Number) as number,
+    hash: expect.any(String) as string,
     ...fields,
   });
 });

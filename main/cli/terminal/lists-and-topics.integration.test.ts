@@ -17,16 +17,14 @@ test('a user creates a list in a topic, picks an option, and finds the result in
   });
   const opened = await openPeer(
     {
-      ...{
-        data: temporaryFolder(),
-        id: 1,
-        host: '127.0.0.1',
-        port: 0,
-        seeds: [],
-        invite: null,
-        code: null,
-        name: 'Ann',
-      },
+      data: temporaryFolder(),
+      id: 1,
+      host: '127.0.0.1',
+      port: 0,
+      seeds: [],
+      invite: null,
+      code: null,
+      name: 'Ann',
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
       openStore: openLocalStore,
       log: createLogger({ level: 'silent' }),

@@ -48,8 +48,16 @@ test('a newcomer hears when the invite ended, and that a clock may be the cause'
   const { link } = valueOf(await peer.membership.makeInvite({ uses: 1, until: end }));
   const events: PeerEvent[] = [];
   const options = {
-    ...{ id: 1, data: temporaryFolder(), host: '127.0.0.1', port: 0, seeds: [], invite: link },
-    ...{ code: null, name: null, inviteStore: NO_INVITES, log: SILENT },
+    id: 1,
+    data: temporaryFolder(),
+    host: '127.0.0.1',
+    port: 0,
+    seeds: [],
+    invite: link,
+    code: null,
+    name: null,
+    inviteStore: NO_INVITES,
+    log: SILENT,
   };
   const newcomer = valueOf(await openPeer(options, (event) => void events.push(event)));
   onTestFinished(() => newcomer.close());

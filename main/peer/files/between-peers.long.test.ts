@@ -59,11 +59,15 @@ function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileS
   const data = join(root, String(id));
   mkdirSync(data, { recursive: true });
   return new FileSharing({
-    ...{ isTrusted: () => true, connections: () => links, isOver: () => life.isOver },
+    isTrusted: () => true,
+    connections: () => links,
+    isOver: () => life.isOver,
     isLearner: (key: string) => key === keyOf(LEARNER),
     isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
-    ...{ self: keyOf(id), isSigned: () => ++signaturesChecked > 0 },
-    ...{ options: { data, quota, log: { warn: () => undefined } }, emit: () => undefined },
+    self: keyOf(id),
+    isSigned: () => ++signaturesChecked > 0,
+    options: { data, quota, log: { warn: () => undefined } },
+    emit: () => undefined,
   } as never);
 }
 

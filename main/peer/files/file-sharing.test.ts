@@ -21,8 +21,13 @@ import { diskUsageOf } from './usage.ts';
 import { FileSharing } from './file-sharing.ts';
 
 const film: Attachment = {
-  ...{ digest: 'cd'.repeat(32), size: 500_000_000, name: 'film.mp4' },
-  ...{ media: 'video', width: 0, height: 0, thumbnail: new Uint8Array(0) },
+  digest: 'cd'.repeat(32),
+  size: 500_000_000,
+  name: 'film.mp4',
+  media: 'video',
+  width: 0,
+  height: 0,
+  thumbnail: new Uint8Array(0),
 };
 
 const self = 9;
@@ -73,9 +78,13 @@ function filesIn({
     ping: () => Promise.resolve(null),
   };
   const files = new FileSharing({
-    ...{ isTrusted: () => !areNewcomers, connections: () => links, isOver: () => false },
-    ...{ self: keyOf(self), isSigned: () => isSigned },
-    ...{ options: { data, quota }, emit },
+    isTrusted: () => !areNewcomers,
+    connections: () => links,
+    isOver: () => false,
+    self: keyOf(self),
+    isSigned: () => isSigned,
+    options: { data, quota },
+    emit,
   } as unknown as ConstructorParameters<typeof FileSharing>[0]);
   return files;
 }

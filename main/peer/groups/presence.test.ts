@@ -119,8 +119,12 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
 test('what a leader has committed stays known if it goes before its next heartbeat', () => {
   const remember = vi.fn();
   const presences = new PresenceTracker({
-    ...{ settings: () => DEFAULT_SETTINGS, readTo: () => 0, known: {}, remember },
-    ...{ show: () => undefined, changed: () => undefined },
+    settings: () => DEFAULT_SETTINGS,
+    readTo: () => 0,
+    known: {},
+    remember,
+    show: () => undefined,
+    changed: () => undefined,
   });
   presences.trackHeld('ben', { seq: 7 });
   presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
@@ -135,8 +139,12 @@ test.each([
 ])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
   const changed = vi.fn();
   const presences = new PresenceTracker({
-    ...{ settings: () => ({ ...DEFAULT_SETTINGS, showReading }), readTo: () => 0, known: {} },
-    ...{ show: () => undefined, remember: () => undefined, changed },
+    settings: () => ({ ...DEFAULT_SETTINGS, showReading }),
+    readTo: () => 0,
+    known: {},
+    show: () => undefined,
+    remember: () => undefined,
+    changed,
   });
   presences.trackLetter('ben', Date.now() + sent, hasReadMark);
   // Mail arrives in any order.

@@ -203,15 +203,38 @@ test('the file’s own keys are read under the code’s names, and written back 
   const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' };
   const place = { x: 1, y: 2, width: 800, height: 600, maximized: false };
   const group = {
-    ...{ ref: 'a', group: 'aa', id: 1, name: 'Ada', host: '0.0.0.0', port: 6001, title: 'Ben' },
-    ...{ openedAt: 1, activeAt: 1, readTo: null, answer, announced: 'calls', friends: 'here' },
-    ...{ joinedAt: 1, people: {}, compared: ['ben'], doorExplained: true, diverged: false },
+    ref: 'a',
+    group: 'aa',
+    id: 1,
+    name: 'Ada',
+    host: '0.0.0.0',
+    port: 6001,
+    title: 'Ben',
+    openedAt: 1,
+    activeAt: 1,
+    readTo: null,
+    answer,
+    announced: 'calls',
+    friends: 'here',
+    joinedAt: 1,
+    people: {},
+    compared: ['ben'],
+    doorExplained: true,
+    diverged: false,
   };
   const settings = v.parse(settingsSchema, DEFAULT_SETTINGS);
   const json = {
-    ...{ version: 1, groups: [group], joins: [], settings },
-    ...{ hasTopicDrafts: true, drafts: { a: 'unsent' }, aims: { a: reply }, early: {}, place },
-    ...{ closingExplained: true, bookmarks: [] },
+    version: 1,
+    groups: [group],
+    joins: [],
+    settings,
+    hasTopicDrafts: true,
+    drafts: { a: 'unsent' },
+    aims: { a: reply },
+    early: {},
+    place,
+    closingExplained: true,
+    bookmarks: [],
   };
   const textOf = (content: object): string => `${JSON.stringify(content, null, 2)}\n`;
   const [file, copy] = [join(root, 'lockstep.json'), join(root, 'lockstep.copy.json')];

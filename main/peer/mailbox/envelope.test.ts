@@ -95,20 +95,16 @@ describe('fragments', () => {
     readTo: 0,
   };
   const letter = {
-    ...{
-      group: new Uint8Array(16),
-      sender: { ...memberOf(1), key: ada.identity.publicKey },
-      sentAt: 5,
-      receipt,
-    },
-    ...{
-      recipients: [7],
-      run: null,
-      checkpoints: [],
-      messages: [],
-      fork: new Uint8Array(2_500),
-      welcome: null,
-    },
+    group: new Uint8Array(16),
+    sender: { ...memberOf(1), key: ada.identity.publicKey },
+    sentAt: 5,
+    receipt,
+    recipients: [7],
+    run: null,
+    checkpoints: [],
+    messages: [],
+    fork: new Uint8Array(2_500),
+    welcome: null,
   };
   const assemble = (fragments: readonly Uint8Array[]) => {
     const assembler = new LetterAssembler();

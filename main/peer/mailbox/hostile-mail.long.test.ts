@@ -115,12 +115,26 @@ async function adaAndEve() {
   const write = (fields: Partial<Letter>, asked: Partial<Letter['receipt']> = {}) => {
     const { commit } = peer.status();
     const receipt = {
-      ...{ commit, seen: commit, promised: { number: 0, leader: 0 }, heads: [] },
-      ...{ wantsRefill: false, readTo: 0, ...asked },
+      commit,
+      seen: commit,
+      promised: { number: 0, leader: 0 },
+      heads: [],
+      wantsRefill: false,
+      readTo: 0,
+      ...asked,
     };
     const letter = {
-      ...{ group, sender, sentAt: ++sentAt, recipients: [], receipt, run: null, checkpoints: [] },
-      ...{ messages: [], fork: new Uint8Array(0), welcome: null, ...fields },
+      group,
+      sender,
+      sentAt: ++sentAt,
+      recipients: [],
+      receipt,
+      run: null,
+      checkpoints: [],
+      messages: [],
+      fork: new Uint8Array(0),
+      welcome: null,
+      ...fields,
     };
     for (const fragment of fragmentsOf(letter, eve.identity, envelopeCapacity(1)))
       deliver(sealer.seal(fragment, [ada.box]));

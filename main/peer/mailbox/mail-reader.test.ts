@@ -37,16 +37,14 @@ function historyBy(identity: Identity, welcome: Letter['welcome']): ReceivedLett
     readTo: 0,
   };
   const letter = {
-    ...{
-      group: current.id,
-      sender,
-      sentAt: 1,
-      recipients: [],
-      receipt,
-      messages: [],
-      fork: new Uint8Array(0),
-      welcome,
-    },
+    group: current.id,
+    sender,
+    sentAt: 1,
+    recipients: [],
+    receipt,
+    messages: [],
+    fork: new Uint8Array(0),
+    welcome,
     run: { prev: POSITION_ZERO, prevHash, entries: [first] },
     checkpoints: [{ by: sender.key, seq: 1, hash: first.hash, signature }],
   };
@@ -76,14 +74,12 @@ test.each([
       isBound: () => false,
     },
     group: { current, self: '', signatures: {} },
-    ...{
-      access: { applyRemovals: nothing },
-      detached: { flush: nothing },
-      onLetter: () => undefined,
-      onReceipt: nothing,
-      roster: { view: state.machine.group },
-      state,
-    },
+    access: { applyRemovals: nothing },
+    detached: { flush: nothing },
+    onLetter: () => undefined,
+    onReceipt: nothing,
+    roster: { view: state.machine.group },
+    state,
   } as unknown as MailReaderDeps);
   await reader.apply([historyBy(signer, welcome)]);
   await state.save();

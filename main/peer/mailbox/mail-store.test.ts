@@ -18,15 +18,25 @@ test('the file of an older version keeps its choices, and its relays are read an
   const known = { letterAt: 7, commit: 3, seen: 3, heads: [], refillAt: 0, welcomedAt: 0 };
   const { folder, store } = await loaded(
     JSON.stringify({
-      ...{ isOut: true, chosen: [], group: '0'.repeat(32), checkpoint: null, seen: 0, own: [] },
+      isOut: true,
+      chosen: [],
+      group: '0'.repeat(32),
+      checkpoint: null,
+      seen: 0,
+      own: [],
       cursors: { relay: { at: 9e11, keys: [keyOf(2).slice(0, 8)] } },
       members: { [keyOf(2)]: { ...known, hasConnected: false } },
       posted: [
         [idOf(1), 5],
         [4, 5],
       ],
-      ...{ receipt: 'none', leftOutAt: 0, refill: { day: 0, bytes: 0 }, withoutQuorumSince: null },
-      ...{ joining: null, fork: '', hasAnnouncedFork: false },
+      receipt: 'none',
+      leftOutAt: 0,
+      refill: { day: 0, bytes: 0 },
+      withoutQuorumSince: null,
+      joining: null,
+      fork: '',
+      hasAnnouncedFork: false,
     }),
   );
   expect(store.data).toMatchObject({

@@ -41,7 +41,13 @@ async function contentsOf(name: string) {
   cpSync(frozen, folder, { recursive: true });
   const opened = await openPeer(
     {
-      ...{ data: folder, id: null, host: null, port: 0, seeds: [], invite: null, code: null },
+      data: folder,
+      id: null,
+      host: null,
+      port: 0,
+      seeds: [],
+      invite: null,
+      code: null,
       name: null,
       createTransport: atStoredPorts(),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },

@@ -13,14 +13,17 @@ afterEach(cleanup);
 
 function device(id: string, part: Partial<DeviceView> = {}): DeviceView {
   return {
-    ...{ id, name: id, kind: 'computer', isSelf: false, isOnline: false, linkedAt: null },
-    ...{
-      groups: [{ ref: 'here', name: 'Choir' }],
-      awaited: 0,
-      descendants: [],
-      isVouched: false,
-      openInvites: 0,
-    },
+    id,
+    name: id,
+    kind: 'computer',
+    isSelf: false,
+    isOnline: false,
+    linkedAt: null,
+    groups: [{ ref: 'here', name: 'Choir' }],
+    awaited: 0,
+    descendants: [],
+    isVouched: false,
+    openInvites: 0,
     ...part,
   };
 }

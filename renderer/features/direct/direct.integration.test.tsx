@@ -77,7 +77,10 @@ test('an invitation opens as a chat, with the question in place of the composer'
 
 test('an accepted chat has faces, ticks and a composer before it opens, and loses no answer meanwhile', async () => {
   const card = groupCard({
-    ...{ group: 'c', name: ben.name, state: 'joining', isDirect: true },
+    group: 'c',
+    name: ben.name,
+    state: 'joining',
+    isDirect: true,
     colours: { own: 2, partner: 9 },
   });
   const greeting = { kind: 'greeting', sentAt: Date.now(), salt: '' } as const;

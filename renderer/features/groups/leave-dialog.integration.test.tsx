@@ -36,21 +36,17 @@ test.each([
   ['other', false],
 ])('another device that is in “%s” leaves the selected group too: %s', async (ref, isSaid) => {
   const phone = {
-    ...{
-      id: 'phone',
-      name: 'Phone',
-      kind: 'computer',
-      isSelf: false,
-      isOnline: false,
-      linkedAt: null,
-    },
-    ...{
-      groups: [{ ref, name: 'Choir' }],
-      awaited: 0,
-      descendants: [],
-      isVouched: true,
-      openInvites: 0,
-    },
+    id: 'phone',
+    name: 'Phone',
+    kind: 'computer',
+    isSelf: false,
+    isOnline: false,
+    linkedAt: null,
+    groups: [{ ref, name: 'Choir' }],
+    awaited: 0,
+    descendants: [],
+    isVouched: true,
+    openInvites: 0,
   };
   const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
   const devices = { list: [phone], routes: [], ...idle };

@@ -109,7 +109,10 @@ test('diagnostics name each problem and offer its remedy', async () => {
     app: appView({ groups: [groupCard({ reach: 'here' })] }),
     findings: [
       {
-        ...{ kind: 'not-linked', who: 'Ben', place: '10.0.0.5:6001', answer: 'not-running' },
+        kind: 'not-linked',
+        who: 'Ben',
+        place: '10.0.0.5:6001',
+        answer: 'not-running',
         places: ['10.0.0.5:6001', '172.17.0.1:6001'],
       },
       { kind: 'only-here' },

@@ -33,8 +33,16 @@ const FILE = {
 };
 const PHOTO = { ...FILE, media: 'picture', width: 4, height: 3 };
 const WHOLE = {
-  ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
-  ...{ isWanted: false, isHeldBack: false, isPlayedOrOwn: true, isUndelivered: false },
+  digest: 'd',
+  size: 9,
+  here: 9,
+  sources: 0,
+  repairs: 0,
+  holders: [],
+  isWanted: false,
+  isHeldBack: false,
+  isPlayedOrOwn: true,
+  isUndelivered: false,
 };
 const MISSING = { ...WHOLE, here: 0, isWanted: true };
 const ON = { fileServers: ['https://p.example', 'https://q.example'] };

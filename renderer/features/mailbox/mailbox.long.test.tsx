@@ -93,8 +93,16 @@ test('a message in the mailbox whose file is only here has one status', async ()
     }),
   });
   const state = {
-    ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
-    ...{ isWanted: false, isHeldBack: false, isPlayedOrOwn: true, isUndelivered: true },
+    digest: 'd',
+    size: 9,
+    here: 9,
+    sources: 0,
+    repairs: 0,
+    holders: [],
+    isWanted: false,
+    isHeldBack: false,
+    isPlayedOrOwn: true,
+    isUndelivered: true,
   };
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
   await screen.findByText(t.delivery.sending);
@@ -132,7 +140,8 @@ test.each([
   const [{ id }] = pending;
   const lastSeen = { [ben.key]: { at: 1, storedTo: 0, holds: [id] } };
   show({
-    ...{ status: alone({ mailbox: state }), pending },
+    status: alone({ mailbox: state }),
+    pending,
     presence: { ...snapshot().presence, lastSeen },
     deliveries: [{ message: id, leftFor: [ben.key], deliveredTo: [] }],
   });

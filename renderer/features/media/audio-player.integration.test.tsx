@@ -17,12 +17,24 @@ afterEach(cleanup);
 
 test('a voice message that a browser cannot fetch says why only after play is pressed', async () => {
   const file = {
-    ...{ digest: '07'.repeat(32), size: 9, name: 'voice.webm', media: 'sound' as const },
-    ...{ width: 0, height: 0, thumbnail: Uint8Array.of(1) },
+    digest: '07'.repeat(32),
+    size: 9,
+    name: 'voice.webm',
+    media: 'sound' as const,
+    width: 0,
+    height: 0,
+    thumbnail: Uint8Array.of(1),
   };
   const state = {
-    ...{ ...file, here: 0, isWanted: true, sources: 0, isHeldBack: false },
-    ...{ isPlayedOrOwn: false, holders: [], isUndelivered: false, repairs: 0 },
+    ...file,
+    here: 0,
+    isWanted: true,
+    sources: 0,
+    isHeldBack: false,
+    isPlayedOrOwn: false,
+    holders: [],
+    isUndelivered: false,
+    repairs: 0,
   };
   const row = textRow(1, { author: keyOf(2), text: '', file });
   const fake = createFakeBridge({

@@ -31,8 +31,16 @@ const file = {
   thumbnail: new Uint8Array(0),
 } as const;
 const whole: FileState = {
-  ...{ digest: 'd', size: 9, here: 9, sources: 0, repairs: 0, holders: [] },
-  ...{ isWanted: false, isHeldBack: false, isPlayedOrOwn: true, isUndelivered: false },
+  digest: 'd',
+  size: 9,
+  here: 9,
+  sources: 0,
+  repairs: 0,
+  holders: [],
+  isWanted: false,
+  isHeldBack: false,
+  isPlayedOrOwn: true,
+  isUndelivered: false,
 };
 /** The user is Ann; Ben (2) is offline and Chiara (3) is online. */
 const benIsAway = status({ peers: status().peers.filter(({ id }) => id !== 2) });

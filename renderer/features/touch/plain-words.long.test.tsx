@@ -39,8 +39,16 @@ test.each([[Uint8Array.of(1)], [new Uint8Array(0)]])(
       thumbnail,
     } as const;
     const missing: FileState = {
-      ...{ digest: 'd', size: 9, here: 0, sources: 0, repairs: 0, holders: [keyOf(2)] },
-      ...{ isWanted: true, isHeldBack: false, isPlayedOrOwn: true, isUndelivered: false },
+      digest: 'd',
+      size: 9,
+      here: 0,
+      sources: 0,
+      repairs: 0,
+      holders: [keyOf(2)],
+      isWanted: true,
+      isHeldBack: false,
+      isPlayedOrOwn: true,
+      isUndelivered: false,
     };
     const conversation = conversationOf([textRow(1, { file })]);
     const fake = createFakeBridge({

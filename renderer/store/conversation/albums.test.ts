@@ -5,7 +5,12 @@ import { tilesIn } from './albums.ts';
 import { conversationIn } from './conversation.ts';
 
 const file = {
-  ...{ digest: '07'.repeat(32), size: 9, media: 'picture', width: 3, height: 2, name: 'a.jpg' },
+  digest: '07'.repeat(32),
+  size: 9,
+  media: 'picture',
+  width: 3,
+  height: 2,
+  name: 'a.jpg',
   thumbnail: new Uint8Array(0),
 } as const;
 

@@ -52,7 +52,9 @@ test.each([
 ])('a chain of detached records that lacks %s', (_, chain, hasGap) => {
   const detached = chain.map(([after, payload], i) =>
     pending(i + 1, {
-      ...{ author: keyOf(1), isDetached: true, after: after && idOf(after) },
+      author: keyOf(1),
+      isDetached: true,
+      after: after && idOf(after),
       ...(payload && { payload }),
     }),
   );

@@ -94,7 +94,8 @@ test('a selection survives the eviction of its page', async () => {
   expect(chosen()).toEqual(['m7']);
   fake.emit('rows-changed', {
     ...changeTo(),
-    ...{ seq: LAST, places: LAST },
+    seq: LAST,
+    places: LAST,
     rows: [{ ...textRow(7), kind: 'erased' } as ReturnType<typeof textRow>],
   });
   expect(chosen()).toEqual([]);

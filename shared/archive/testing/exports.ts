@@ -86,15 +86,14 @@ export function whatsAppExport(
 
 export function telegramChat(name: string, messages: readonly ArchivedMessage[]): object {
   const exported = messages.map(({ author, hadAttachment, text, time }, id) => ({
-    ...{
-      id,
-      type: 'message',
-      date: `${time.replace(' ', 'T')}:30`,
-      from: author,
-      from_id: 'user1',
-    },
+    id,
+    type: 'message',
+    date: `${time.replace(' ', 'T')}:30`,
+    from: author,
+    from_id: 'user1',
     ...(hadAttachment && { photo: 'photos/photo_1.jpg' }),
-    ...{ text, text_entities: [{ type: 'plain', text }] },
+    text,
+    text_entities: [{ type: 'plain', text }],
   }));
   return { name, type: 'private_group', id: 1, messages: exported };
 }

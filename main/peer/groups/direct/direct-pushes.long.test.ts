@@ -31,8 +31,14 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
     const target = await service.newTarget();
     names.set(target.endpoint, page.name);
     await peerIn(page, 'Choir').push.publish({
-      ...{ target, navigate: 'https://site.invalid/#group=g', tag: 'g', notice: 'New message' },
-      ...{ level: 'calls', muted: [], previews: true, direct: t.direct.pushed },
+      target,
+      navigate: 'https://site.invalid/#group=g',
+      tag: 'g',
+      notice: 'New message',
+      level: 'calls',
+      muted: [],
+      previews: true,
+      direct: t.direct.pushed,
       ...(page.name === 'Muted' && { mutedUntil: Date.now() + 3_600_000 }),
     });
     if (page.name !== 'Invited') valueOf(await writeTo(page, 'Choir', 'Ada'));

@@ -36,13 +36,32 @@ afterEach(async () => {
 /** A settings file with one draft for the whole group, as the releases write it. */
 function writeReleased(topic: string | undefined, draft: object = {}): void {
   const record = {
-    ...{ ref: group, group: 'aa', id: 7, name: 'Ada', host: '127.0.0.1', port: 6001, title: '' },
-    ...{ openedAt: 1, activeAt: 1, joinedAt: 1, readTo: null, announced: null, topic },
-    ...{ people: {}, compared: [], diverged: false },
+    ref: group,
+    group: 'aa',
+    id: 7,
+    name: 'Ada',
+    host: '127.0.0.1',
+    port: 6001,
+    title: '',
+    openedAt: 1,
+    activeAt: 1,
+    joinedAt: 1,
+    readTo: null,
+    announced: null,
+    topic,
+    people: {},
+    compared: [],
+    diverged: false,
   };
   const file = {
-    ...{ version: 1, groups: [record], settings: DEFAULT_SETTINGS, drafts: {}, aims: {} },
-    ...{ ...draft, place: null, closingExplained: true },
+    version: 1,
+    groups: [record],
+    settings: DEFAULT_SETTINGS,
+    drafts: {},
+    aims: {},
+    ...draft,
+    place: null,
+    closingExplained: true,
   };
   writeFileSync(join(root, 'lockstep.json'), JSON.stringify(file));
 }

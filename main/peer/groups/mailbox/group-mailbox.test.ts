@@ -42,7 +42,9 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const chooseRelays = async ({ relays }) => ok(String(chosen.push(relays)));
   const record = {};
   const mailbox = new GroupMailbox('group', {
-    ...{ supply, log: SILENT, changed: () => {} },
+    supply,
+    log: SILENT,
+    changed: () => {},
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({
       status: () => status,

@@ -6,7 +6,11 @@ import { GroupInvites } from '../open/group-invites.ts';
 
 test('the app lists an invite during its grace, without a link to share', () => {
   const invites = [60_000, INVITE_GRACE_MS + 60_000].map((ago) => ({
-    ...{ until: Date.now() - ago, uses: 0, used: 0, isRevoked: false, link: 'lockstep://x' },
+    until: Date.now() - ago,
+    uses: 0,
+    used: 0,
+    isRevoked: false,
+    link: 'lockstep://x',
   }));
   const listed = (mailbox?: object) => {
     const peer = {

@@ -71,7 +71,14 @@ function appAt(root = temporaryFolder()) {
   const texts = ({ messages }) =>
     messages.map(({ group, text }) => `${manager.get(group)?.card().name}: ${text}`);
   return {
-    ...{ close, manager, news, peers, root, session, start, store },
+    close,
+    manager,
+    news,
+    peers,
+    root,
+    session,
+    start,
+    store,
     /** The cards that the renderer got last. */
     cards: (): readonly GroupCard[] =>
       sent.findLast(({ kind }) => kind === 'app-changed')?.payload.groups ?? [],
@@ -86,25 +93,21 @@ function appAt(root = temporaryFolder()) {
 function storedApp(announced: string | null) {
   const root = temporaryFolder();
   const group = {
-    ...{
-      ref: 'lake',
-      group: 'aa',
-      id: 1,
-      name: 'Ada',
-      host: '127.0.0.1',
-      port: 6001,
-      title: 'Lake',
-    },
-    ...{
-      openedAt: 1,
-      activeAt: 1,
-      joinedAt: 1,
-      readTo: null,
-      announced,
-      people: {},
-      compared: [],
-      diverged: false,
-    },
+    ref: 'lake',
+    group: 'aa',
+    id: 1,
+    name: 'Ada',
+    host: '127.0.0.1',
+    port: 6001,
+    title: 'Lake',
+    openedAt: 1,
+    activeAt: 1,
+    joinedAt: 1,
+    readTo: null,
+    announced,
+    people: {},
+    compared: [],
+    diverged: false,
   };
   const settings = openSettingsStore(temporaryFolder(), SILENT).settings();
   const content = {

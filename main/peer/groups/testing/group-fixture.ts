@@ -47,7 +47,12 @@ export function createGroupFixture(
   });
   // It answers requests, but hears of no changes.
   const user = new UserState({
-    ...{ manager, store, kind: 'computer', defaultName: 'Test', site: () => null, pages: null },
+    manager,
+    store,
+    kind: 'computer',
+    defaultName: 'Test',
+    site: () => null,
+    pages: null,
     log: createLogger({ level: 'silent' }),
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,

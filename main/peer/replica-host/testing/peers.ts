@@ -55,8 +55,17 @@ export async function openTestPeer(
   const data = given.data ?? temporaryFolder();
   const events: PeerEvent[] = [];
   const options = {
-    ...{ id, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null },
-    ...{ inviteStore: NO_INVITES, log: SILENT, ...given },
+    id,
+    data,
+    host: '127.0.0.1',
+    port: 0,
+    seeds: [],
+    invite: null,
+    code: null,
+    name: null,
+    inviteStore: NO_INVITES,
+    log: SILENT,
+    ...given,
   };
   const peer = valueOf(await openPeer(options, (event) => void events.push(event)));
   onTestFinished(() => peer.close());

@@ -74,7 +74,9 @@ export class TestApp {
     });
     const store = openSettingsStore(this.root, SILENT);
     const notifier = new Notifier({
-      ...{ settings: () => store.settings(), isFocused: () => false, isSelected: () => false },
+      settings: () => store.settings(),
+      isFocused: () => false,
+      isSelected: () => false,
       show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
       hide: (group) => this.ringing.delete(group),
     });
@@ -86,8 +88,15 @@ export class TestApp {
       forgetInvite: async () => {},
     });
     const user = new UserState({
-      ...{ ...base, manager, notifier, kind: 'computer', defaultName: this.name, host: HOST },
-      ...{ capabilities: DESKTOP_CAPABILITIES, pages: null, window: () => this.session },
+      ...base,
+      manager,
+      notifier,
+      kind: 'computer',
+      defaultName: this.name,
+      host: HOST,
+      capabilities: DESKTOP_CAPABILITIES,
+      pages: null,
+      window: () => this.session,
     });
     manager.subscribe(user);
     const { devices } = user;
