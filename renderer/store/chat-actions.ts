@@ -13,7 +13,7 @@ import type { AttachmentActions } from './files/attachment-actions.ts';
 export interface ChatActions
   extends IpcRequests, SelectionActions, DraftAttachmentActions, AttachmentActions {
   /** Loads the download state of a message's file into {@link ChatState.files}. */
-  readonly needFile: (message: MessageId) => void;
+  readonly ensureFileState: (message: MessageId) => void;
   /** Sets the composer's reply or edit target; null for a plain message. */
   readonly setDraftTarget: (draftTarget: DraftTarget | null) => void;
   /** Starts editing the user's last message, if there is one near the end. */
@@ -27,7 +27,7 @@ export interface ChatActions
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: TextRow) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */
-  readonly needMessage: (message: MessageId) => void;
+  readonly ensureMessageLoaded: (message: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
   readonly goToMessage: (message: MessageId, keepsOrigin?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */

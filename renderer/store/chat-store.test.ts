@@ -385,7 +385,7 @@ test.each([
 test('every message that one render needs is looked up, however many there are', async () => {
   const chat = createChatStore(openFake(1).bridge);
   await settle();
-  for (let i = 0; i < 250; i += 1) chat.actions.needMessage(`quoted ${i}`);
+  for (let i = 0; i < 250; i += 1) chat.actions.ensureMessageLoaded(`quoted ${i}`);
   await settle();
   expect(chat.store.getState().referenced.size).toBe(250);
   chat.close();

@@ -82,7 +82,7 @@ export function createChatStore(
       if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
       return outcome;
     },
-    needFile: (message) =>
+    ensureFileState: (message) =>
       void requests.getFile({ message }).then((file) => {
         if (file !== null) apply({ kind: 'file-changed', payload: file });
       }),
@@ -306,7 +306,7 @@ function createReferences(
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
-): Pick<ChatActions, 'setDraftTarget' | 'deleteMessage' | 'editLast' | 'needMessage'> {
+): Pick<ChatActions, 'setDraftTarget' | 'deleteMessage' | 'editLast' | 'ensureMessageLoaded'> {
   const wanted = new Set<MessageId>();
 
   function setDraftTarget(draftTarget: DraftTarget | null): void {
@@ -339,7 +339,7 @@ function createReferences(
       const last = lastEditableMessage(store.getState());
       if (last !== null) setDraftTarget(editOf(last));
     },
-    needMessage: (message) => {
+    ensureMessageLoaded: (message) => {
       if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));
       wanted.add(message);
     },

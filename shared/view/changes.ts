@@ -185,23 +185,23 @@ export interface FoldedPending {
  */
 export function foldPending(messages: readonly PendingMessage[]): FoldedPending {
   const changes = new Map<MessageId, MessageChange[]>();
-  const lines: (readonly [PendingMessage, MessageRowContent])[] = [];
+  const rowSources: (readonly [PendingMessage, MessageRowContent])[] = [];
   const pendingJoins = new Map<MessageId | null, readonly PersonKey[]>();
   const admitted = new Set<PersonKey>();
-  let arrived: PersonKey[] = [];
+  let joinedSinceLastRow: PersonKey[] = [];
   for (const message of messages) {
     const { payload } = message;
     switch (payload.kind) {
       case 'text':
       case 'erased':
       case 'unknown':
-        lines.push([message, payload]);
-        if (arrived.length > 0) pendingJoins.set(message.id, arrived);
-        arrived = [];
+        rowSources.push([message, payload]);
+        if (joinedSinceLastRow.length > 0) pendingJoins.set(message.id, joinedSinceLastRow);
+        joinedSinceLastRow = [];
         break;
       case 'admission':
         if (payload.invite.device === undefined && !admitted.has(payload.who))
-          arrived.push(payload.who);
+          joinedSinceLastRow.push(payload.who);
         admitted.add(payload.who);
         break;
       case 'deletion':
@@ -247,8 +247,8 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         assertNever(payload, 'record');
     }
   }
-  if (arrived.length > 0) pendingJoins.set(null, arrived);
-  const rows = lines.map(([message, payload]) => {
+  if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);
+  const rows = rowSources.map(([message, payload]) => {
     const own = changes.get(message.id);
     if (own !== undefined) return pendingRowOf(message, payload, own);
     const row = unchangedRows.get(message) ?? pendingRowOf(message, payload, []);

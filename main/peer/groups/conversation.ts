@@ -35,9 +35,9 @@ import { wallNow } from '../clock.ts';
 import { UnreadTracker, type UnreadTrackerOptions } from './reading/unread-tracker.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
-const NEWEST_MAX = 200;
+const CACHED_ROWS_MAX = 200;
 /** While the peer catches up, a message older than this counts as missed, milliseconds. */
-const MISSED_MS = 60_000;
+const MISSED_AFTER_MS = 60_000;
 
 /** The view before any row is loaded. */
 export const EMPTY_CONVERSATION_VIEW: ConversationView = {
@@ -137,7 +137,7 @@ export class Conversation {
     const onChange = (change: ViewChange): void => this.#onChange(change);
     const read: ViewOptions['read'] = async (from) => ({
       ...(await options.read(from)),
-      arrivals: this.#arrivals,
+      arrivals: this.#arrivalContext,
       readTo: this.unread.newAfter,
     });
     this.#view = views.open({ folder, group, wasTruncated, self, read, onChange, onFailed });
@@ -153,7 +153,7 @@ export class Conversation {
     for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
     this.#ordered = null;
     this.#view.commitTo(commit);
-    this.#erase(pending);
+    this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
         this.#onProjected = resolve;
@@ -196,7 +196,7 @@ export class Conversation {
     this.#pending.set(message.id, message);
     this.#ordered = null;
     if (known === undefined) {
-      this.#erase([message]);
+      this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.trackSeen(message);
       else this.#report(message);
     }
@@ -205,7 +205,7 @@ export class Conversation {
   }
 
   /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
-  #erase(pending: readonly PendingMessage[]): void {
+  #applyPendingDeletions(pending: readonly PendingMessage[]): void {
     const deletions = pending.flatMap(({ author, payload }) =>
       payload.kind === 'deletion' ? [{ ...payload, author }] : [],
     );
@@ -239,7 +239,7 @@ export class Conversation {
       : { ...arrived, arrivedAt };
   }
 
-  get #arrivals(): ArrivalContext {
+  get #arrivalContext(): ArrivalContext {
     const shownWhilePending = [...this.#unprojected.keys()].map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
@@ -330,13 +330,13 @@ export class Conversation {
     const { author, id: message, re, sentAt } = row;
     const { isBehind, self } = this.#options;
     // Age alone is not enough, because the author's clock may be slow.
-    const isMissed = isBehind() && wallNow() - sentAt > MISSED_MS;
+    const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
     let isMention = isMentioned(row, self);
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;
-    const isWithdrawn = this.#deleted.get(message) === author || this.#hidden.has(message);
+    const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isMention && this.#options.topicReadState().muted.includes(row.topic ?? '');
-    if (this.#closing !== null || isWithdrawn || isMuted) return;
+    if (this.#closing !== null || isDeletedOrHidden || isMuted) return;
     if (isMention && this.#pending.has(message)) this.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = this.#topic !== null && this.#topic.topic !== row.topic;
@@ -373,7 +373,7 @@ export class Conversation {
     this.#allTopics = { rowGeneration, seq, places, end, rows: lastRows(known, places) };
     const isBehind = this.#allTopics.rows.length === 0;
     this.#emitted = isBehind
-      ? known.filter(({ place }) => place > places - NEWEST_MAX)
+      ? known.filter(({ place }) => place > places - CACHED_ROWS_MAX)
       : this.#allTopics.rows;
     this.#newest = newest;
     if (shown === null) this.#topic = null;
@@ -401,7 +401,7 @@ export class Conversation {
 function lastRows(known: readonly Row[], places: RowIndex): readonly Row[] {
   const byPlace = new Map(known.map((row) => [row.place, row]));
   const rows: Row[] = [];
-  for (let place = places; rows.length < NEWEST_MAX; place -= 1) {
+  for (let place = places; rows.length < CACHED_ROWS_MAX; place -= 1) {
     const row = byPlace.get(place);
     if (row === undefined) break;
     rows.push(row);

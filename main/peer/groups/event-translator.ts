@@ -136,8 +136,8 @@ export class EventTranslator {
         this.#group.presences.trackActive(device, sentAt - this.#group.clockOffsetOf(device));
   }
 
-  onUnread({ isInOtherTopic, isMention, isMissed, message, ...line }: UnreadMessage): void {
-    const summary = newestMessageOf(line, this.#group.lastStatus);
+  onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {
+    const summary = newestMessageOf(unread, this.#group.lastStatus);
     const stored = this.#stored;
     if (summary === null || stored === null) return;
     this.#group.marks.onReceived({ isMention });
@@ -145,7 +145,7 @@ export class EventTranslator {
       ...notificationFieldsOf(stored),
       message,
       author: summary.author,
-      by: line.author,
+      by: unread.author,
       text: summary.text,
       isMention,
       isMissed,

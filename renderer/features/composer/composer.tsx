@@ -48,10 +48,10 @@ import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder
 import './composer.css';
 
 /** Delay before a submitted text is shown as not yet accepted, milliseconds. */
-const ACCEPT_MS = 300;
+const NOT_SENT_DELAY_MS = 300;
 
 /** Longest group title that fits into the placeholder, UTF-16 units. */
-const TITLE_LENGTH = 32;
+const TITLE_LENGTH_MAX = 32;
 
 /** The composer of one topic. `hint` says why new messages stay on this device; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
@@ -215,8 +215,9 @@ function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
       insertAtCursor(currentTarget, cells);
       return;
     }
-    const isNothing = clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
-    if (isNothing) report(t.files.onlyAddress);
+    const hasOnlyImageUrl =
+      clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
+    if (hasOnlyImageUrl) report(t.files.onlyAddress);
   };
 }
 
@@ -228,7 +229,7 @@ function cellsIn(clipboard: DataTransfer): string | null {
 }
 
 export function placeholderIn(group: string): string {
-  return group.length > TITLE_LENGTH ? t.composer.write : t.composer.writeTo(group);
+  return group.length > TITLE_LENGTH_MAX ? t.composer.write : t.composer.writeTo(group);
 }
 
 /** In touch mode Enter alone inserts a line break: a virtual keyboard has no other key for it, and can't be detected. */
@@ -289,7 +290,7 @@ function Completions(props: {
       className="composer-offers menu"
       id={id}
       role="listbox"
-      aria-label={first === undefined ? t.palette.offers : OFFERS[first.kind]()}
+      aria-label={first === undefined ? t.palette.offers : COMPLETION_TITLES[first.kind]()}
       hidden={first === undefined}
     >
       {offered.map((completion, index) => (
@@ -300,14 +301,14 @@ function Completions(props: {
           isChosen={index === chosen}
           onChoose={() => choose(completion)}
         >
-          <CompletionWords of={completion} />
+          <CompletionLabel of={completion} />
         </ComboboxOption>
       ))}
     </div>
   );
 }
 
-const OFFERS = {
+const COMPLETION_TITLES = {
   name: () => t.composer.names,
   emoji: () => t.emoji.title,
   command: () => t.palette.commands,
@@ -319,7 +320,7 @@ function keyOf(completion: Completion): string {
   return completion.kind === 'name' ? (completion.who ?? '') : completion.emoji;
 }
 
-function CompletionWords({ of }: { readonly of: Completion }) {
+function CompletionLabel({ of }: { readonly of: Completion }) {
   switch (of.kind) {
     case 'name':
       return of.who === null ? (
@@ -364,7 +365,7 @@ function MemberLabel({ name, who }: { readonly name: string; readonly who: Perso
 /** Submitted texts that the peer has not accepted yet, shown so that they look neither sent nor lost. */
 function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
   const shown = useDelayedValue(texts, (next, before) =>
-    next.length > 0 && before.length === 0 ? ACCEPT_MS : 0,
+    next.length > 0 && before.length === 0 ? NOT_SENT_DELAY_MS : 0,
   );
   if (shown.length === 0) return null;
   return (
@@ -393,7 +394,7 @@ function ComposerLine(props: {
   readonly text: string;
 }) {
   const warning = useSpoilerWarning(props.text);
-  const writers = useChat(describeTyping);
+  const typingText = useChat(describeTyping);
   if (props.error !== null) {
     return (
       <p className="composer-error" role="alert">
@@ -405,7 +406,7 @@ function ComposerLine(props: {
     return <p>{t.composer.bytes(props.bytes, TEXT_BYTES_MAX)}</p>;
   }
   if (warning !== '') return <p role="status">{warning}</p>;
-  if (writers !== '') return <p>{writers}</p>;
+  if (typingText !== '') return <p>{typingText}</p>;
   if (props.hint !== '') return <p title={props.hint}>{props.hint}</p>;
   return props.text === '' ? null : <FormatHelp />;
 }

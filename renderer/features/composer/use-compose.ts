@@ -50,7 +50,7 @@ export function useCompose(hasFiles: boolean) {
         active.change('');
         openDialog(form);
       } else if (bytes <= TEXT_BYTES_MAX) active.send(previewIn(link));
-      else active.refuse(t.errors.tooLong(bytes, TEXT_BYTES_MAX));
+      else active.showError(t.errors.tooLong(bytes, TEXT_BYTES_MAX));
     },
   };
 }
@@ -69,11 +69,11 @@ function useEdit() {
   if (draftTarget === null) return null;
   const text = draftTarget.typed;
 
-  async function save(of: NonNullable<typeof draftTarget>): Promise<void> {
+  async function save(target: NonNullable<typeof draftTarget>): Promise<void> {
     if (isSaving.current) return;
     isSaving.current = true;
-    const edit = { message: of.message, text: storedText(text, of.text) };
-    const saved = text === withoutSpoilerMarks(of.text) ? ok(null) : await editMessage(edit);
+    const edit = { message: target.message, text: storedText(text, target.text) };
+    const saved = text === withoutSpoilerMarks(target.text) ? ok(null) : await editMessage(edit);
     isSaving.current = false;
     if (!mounted.current) return;
     if (saved.ok) setDraftTarget(null);
@@ -83,7 +83,7 @@ function useEdit() {
   return {
     text,
     error,
-    refuse: setError,
+    showError: setError,
     change: (next: string): void => setDraftTarget({ ...draftTarget, typed: next }),
     send: () => void save(draftTarget),
   };
@@ -95,10 +95,10 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
-  const { latest, put, text } = useDraftText();
+  const { latest, updateText, text } = useDraftText();
   const [error, setError] = useState<string | null>(null);
   const [submitted, setSubmitted] = useState<readonly SubmittedText[]>([]);
-  const sends = useRef(0);
+  const lastKey = useRef(0);
   const mounted = useMounted();
   /** Refused texts that were restored at the start of the input. */
   const restored = useRef('');
@@ -106,7 +106,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   function change(next: string): void {
     setError(null);
     restored.current = '';
-    put(next);
+    updateText(next);
   }
 
   /** The user can type during a send, so refused texts are restored in order, above the newly typed text. */
@@ -114,7 +114,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     const before = restored.current;
     const typedSince = latest.current.slice(before.length).replace(/^\n/, '');
     restored.current = joinLines(before, refused);
-    put(joinLines(restored.current, typedSince));
+    updateText(joinLines(restored.current, typedSince));
   }
 
   async function submitFiles(text: string): Promise<void> {
@@ -128,8 +128,8 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
-    sends.current += 1;
-    const key = sends.current;
+    lastKey.current += 1;
+    const key = lastKey.current;
     setSubmitted((others) => [...others, { key, text: sent }]);
     const outcome = await sendText({ text: storedText(sent), replyTo });
     if (outcome.ok && preview !== null && group !== null) {
@@ -149,7 +149,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     error,
     submitted,
     change,
-    refuse: setError,
+    showError: setError,
     send: (preview: LinkPreview | null): void => {
       // Order matters: the main process must always hold either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
@@ -165,18 +165,18 @@ function useDraftText() {
   const addition = useChat((state) => state.draftAddition);
   const draft = useChat((state) => state.draft);
   const [text, setText] = useState(draft);
-  const typed = useRef(false);
+  const hasTyped = useRef(false);
   const latest = useRef(draft);
 
   // The snapshot with the draft may arrive after mount; it must not overwrite text typed since.
   useEffect(() => {
-    if (typed.current) return;
+    if (hasTyped.current) return;
     latest.current = draft;
     setText(draft);
   }, [draft]);
 
-  function put(next: string): void {
-    typed.current = true;
+  function updateText(next: string): void {
+    hasTyped.current = true;
     latest.current = next;
     setText(next);
     scheduleDraftSave(next);
@@ -185,11 +185,11 @@ function useDraftText() {
   useEffect(() => {
     if (addition === '') return;
     setDraftAddition('');
-    put(joinLines(latest.current, addition));
-    // oxlint-disable-next-line react/exhaustive-deps -- `put` is new at each render, and the text must be added once.
+    updateText(joinLines(latest.current, addition));
+    // oxlint-disable-next-line react/exhaustive-deps -- `updateText` is new at each render, and the text must be added once.
   }, [addition]);
 
-  return { text, latest, put };
+  return { text, latest, updateText };
 }
 
 function joinLines(first: string, second: string): string {

@@ -23,13 +23,13 @@ export interface AttachmentProps {
 
 /** The attachment's download state; undefined while loading. */
 export function useFileState(message: MessageId, file: Attachment): FileState | undefined {
-  const { fetchFile, needFile } = useActions();
+  const { fetchFile, ensureFileState } = useActions();
   const state = useChat(({ files }) => files.get(file.digest));
   const hasAsked = useRef(false);
   // A snapshot clears all file states while the row may stay mounted. Each snapshot has a new phase object, which
   // triggers a reload.
   const phase = useChat((chat) => chat.phase);
-  useEffect(() => needFile(message), [message, needFile, phase]);
+  useEffect(() => ensureFileState(message), [message, ensureFileState, phase]);
   const isMissing =
     state !== undefined && state.here < state.size && !state.isWanted && !state.isHeldBack;
   const isAutoFetched =

@@ -43,7 +43,7 @@ export function Quote(props: {
 
 /** Looks up a message, loading it if needed; null if this peer lacks it, undefined while loading. */
 export function useMessage(id: MessageId): MessageRow | null | undefined {
-  const { needMessage } = useActions();
+  const { ensureMessageLoaded } = useActions();
   const conversation = useChat((state) => state.conversation);
   const referenced = useChat((state) => state.referenced);
   const message = useMemo(
@@ -52,8 +52,8 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
   );
   const isUnknown = message === undefined;
   useEffect(() => {
-    if (isUnknown) needMessage(id);
-  }, [id, isUnknown, needMessage]);
+    if (isUnknown) ensureMessageLoaded(id);
+  }, [id, isUnknown, ensureMessageLoaded]);
   return message;
 }
 

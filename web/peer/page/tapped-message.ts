@@ -51,7 +51,7 @@ function followMessage(
     const found = pending ?? messageById(state, message) ?? null;
     const topic = topicById(state, found?.topic)?.id;
     if (found === null) {
-      once(`find ${conversation.seq}`, () => actions.needMessage(message));
+      once(`find ${conversation.seq}`, () => actions.ensureMessageLoaded(message));
     } else if (topic === conversation.topic) {
       if (pending === undefined) stop();
       once(`jump ${placeOf(conversation, message)}`, () => actions.goToMessage(message));

@@ -92,7 +92,7 @@ interface FileCaption extends NewText {
 
 const IS_DELETED = { reason: 'message-deleted', message: 'that message is deleted' } as const;
 
-type Content = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
+type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
 /** Commands resolve when their record is durable or refused. The `accepted` event echoes the `correlationId`. */
 export class MessageCommands implements MessageHandlers {
@@ -125,7 +125,7 @@ export class MessageCommands implements MessageHandlers {
     );
   }
 
-  #encodeList(text: string, list: NewList): Content {
+  #encodeList(text: string, list: NewList): EncodeResult {
     const [checked, problem] = [this.#nonEmptyText(text), listProblem(list)];
     if (!checked.ok) return checked;
     if (problem !== null) return badCommand(problem);
@@ -133,12 +133,12 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** Enqueues the record that files the next message under its topic, unless that message is refused. */
-  #enqueueTopicAssignmentFor(checked: Content, topic: MessageContext['topic']): Content {
+  #enqueueTopicAssignmentFor(checked: EncodeResult, topic: MessageContext['topic']): EncodeResult {
     const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
     return assigned.ok ? checked : assigned;
   }
 
-  #send(checked: Content, correlationId?: unknown): Promise<SendOutcome> {
+  #send(checked: EncodeResult, correlationId?: unknown): Promise<SendOutcome> {
     return checked.ok
       ? this.#deps.outbox.send(checked.value.type, checked.value.content, correlationId)
       : Promise.resolve(checked);
@@ -161,7 +161,7 @@ export class MessageCommands implements MessageHandlers {
   #encodeFile(
     file: Attachment,
     { withoutMentions = false, replyTo, reduced, text }: FileCaption,
-  ): Content {
+  ): EncodeResult {
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
     if (!isFileName(file.name)) return badCommand('a file can’t have this name');
@@ -252,7 +252,7 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** A text without a reply or mentions uses the shorter record type. */
-  #encodeText(text: string, replyTo?: MessageId): Content {
+  #encodeText(text: string, replyTo?: MessageId): EncodeResult {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     if (replyTo === undefined && checked.value.mentions === undefined) {
@@ -283,12 +283,12 @@ export class MessageCommands implements MessageHandlers {
   }
 }
 
-/** Refuses a record that exceeds the size limit. `beside` names what accompanies the text, for the error message. */
-function withinSizeLimit(type: number, content: Uint8Array, beside: string): Content {
+/** Refuses a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
+function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong
     ? badCommand({
-        message: `the text is too long to go with ${beside}`,
+        message: `the text is too long to go with ${sentWith}`,
         reason: 'text-too-long',
       })
     : ok({ type, content });

@@ -66,21 +66,21 @@ export class OwnAdditions {
 
   deleteWithAdditions(message: MessageId, correlationId?: unknown): Promise<SendOutcome> {
     const { group } = this.#deps;
-    const others = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
-    return others.length === 0
+    const otherDevices = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
+    return otherDevices.length === 0
       ? this.#delete(message, ownDeletionOf(message), correlationId)
-      : this.#deleteAcrossDevices(others, message, correlationId);
+      : this.#deleteAcrossDevices(otherDevices, message, correlationId);
   }
 
   /** The user's other devices may have written the message or its additions, and may never be online again. */
   async #deleteAcrossDevices(
-    others: readonly PeerKey[],
+    otherDevices: readonly PeerKey[],
     message: MessageId,
     correlationId: unknown,
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
     const author = (await history.find(message))?.author ?? '';
-    const deletion = others.includes(author)
+    const deletion = otherDevices.includes(author)
       ? this.#deletionFor(author, message)
       : ok(ownDeletionOf(message));
     if (!deletion.ok) return deletion;
@@ -91,8 +91,8 @@ export class OwnAdditions {
           ? [[id, device] as const]
           : [],
       );
-    const additions = new Map(pending.filter(([, device]) => others.includes(device)));
-    for (const additionsBy of others) {
+    const additions = new Map(pending.filter(([, device]) => otherDevices.includes(device)));
+    for (const additionsBy of otherDevices) {
       for await (const entries of history.all({ additionsBy }, status.current().commit)) {
         for (const { body, id } of entries) {
           const payload = payloadOf(body);
@@ -111,8 +111,8 @@ export class OwnAdditions {
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
   #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, PeerError> {
     const { group, status } = this.#deps;
-    const older = errorForOlderApps(status.current().members);
-    if (older !== null) return err(older);
+    const unsupported = errorForOlderApps(status.current().members);
+    if (unsupported !== null) return err(unsupported);
     const chainOf = (device: PeerKey): readonly Admission[] =>
       group.roster?.admissionChainOf(device) ?? [];
     const path = devicePathBetween(chainOf(group.self), chainOf(author));
@@ -172,7 +172,7 @@ export class OwnAdditions {
     if (!group.isSelf(author)) return;
     const isOwnAddition = author === group.self && isAddition(body);
     const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
-    if (target !== null && this.#additions.has(target)) void this.#deleteLeftovers(target);
+    if (target !== null && this.#additions.has(target)) void this.#deleteOrphanedAdditions(target);
   }
 
   /** Skips the signature verification if the addition is already tracked, as most are. */
@@ -187,7 +187,7 @@ export class OwnAdditions {
    * Deletes the remaining additions of a message if the log has erased it. The log is the authority, because it erases a message
    * only for a deletion that the author has signed.
    */
-  async #deleteLeftovers(message: MessageId): Promise<void> {
+  async #deleteOrphanedAdditions(message: MessageId): Promise<void> {
     const { history, outbox } = this.#deps;
     if (!(await history.isErased(message))) return;
     for (const id of this.#takeUndeletedAdditions(message))
@@ -197,9 +197,9 @@ export class OwnAdditions {
   /** Returns the additions that are not deleted yet. The caller must delete them. */
   #takeUndeletedAdditions(message: MessageId): readonly MessageId[] {
     const ids = [...(this.#additions.get(message)?.keys() ?? [])];
-    const left = ids.filter((id) => !this.#deleted.has(id));
-    for (const id of left) this.#deleted.add(id);
+    const undeleted = ids.filter((id) => !this.#deleted.has(id));
+    for (const id of undeleted) this.#deleted.add(id);
     this.#additions.delete(message);
-    return left;
+    return undeleted;
   }
 }
