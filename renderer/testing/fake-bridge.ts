@@ -8,7 +8,7 @@ import type {
   FormError,
   SearchResult,
   GroupEvent,
-  InviteSummary,
+  InviteLinkInfo,
   MessageDetails,
   RendererEvent,
   GroupSnapshot,
@@ -51,7 +51,7 @@ export interface FakeAnswers {
   listing: MessageListing;
   start: Result<null, FormError>;
   join: Result<null, FormError>;
-  invite: Result<InviteSummary, FormError>;
+  invite: Result<InviteLinkInfo, FormError>;
   /** The open invites. */
   invites: readonly InviteView[];
   code: SafetyNumber;

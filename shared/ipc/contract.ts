@@ -304,7 +304,7 @@ export interface AvailableUpdate {
 }
 
 /** The contents of an invite link. */
-export interface InviteSummary {
+export interface InviteLinkInfo {
   /** Group id, hex. */
   readonly group: string;
   /** The group's name according to the link; may be empty. */

@@ -32,7 +32,7 @@ import type {
   FileUsage,
   FormError,
   GroupSnapshot,
-  InviteSummary,
+  InviteLinkInfo,
   LinkPreviewData,
   MessageDetails,
   RendererEvent,
@@ -470,7 +470,7 @@ export const START_SCREEN_REQUESTS = {
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */
   joinAgain: inGroup({}, done),
-  readInvite: ask({ link }, formOutcome<InviteSummary>),
+  readInvite: ask({ link }, formOutcome<InviteLinkInfo>),
 };
 
 /** Groups on the local network; handled by main/peer/groups/window/nearby-requests.ts. */

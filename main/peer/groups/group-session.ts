@@ -32,7 +32,7 @@ import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
-import type { EarlyStore } from '../replica-host/commands/greetings.ts';
+import type { EarlyMessageStore } from '../replica-host/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
 import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { DirectChatState } from './direct-chat-state.ts';
@@ -423,7 +423,7 @@ export class GroupSession implements GroupHandlers {
       onRefused: refused,
       onLeaving: (peer) => this.presences.trackLeaving(peer.status().peers),
     };
-    const earlyFor = (invite: string): EarlyStore | undefined => {
+    const earlyMessagesFor = (invite: string): EarlyMessageStore | undefined => {
       const to = inviteGroupId(invite);
       if (to === null) return undefined;
       return {
@@ -434,7 +434,11 @@ export class GroupSession implements GroupHandlers {
         },
       };
     };
-    return new GroupOpener(this.ref, { store, log, earlyFor, openPeerHandle, presence }, listener);
+    return new GroupOpener(
+      this.ref,
+      { store, log, earlyMessagesFor, openPeerHandle, presence },
+      listener,
+    );
   }
 
   #onStatus(reported: PeerStatus): void {

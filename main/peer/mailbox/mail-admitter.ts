@@ -48,16 +48,16 @@ export interface MailAdmitterDeps {
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
 
-type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly turnAt: number };
+type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly dueAt: number };
 
 /** A joining peer posts again with each greeting and with a subscription, and relays serve events in any order. */
-function merged(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
+function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
   const [newer, older] = a.createdAt >= b.createdAt ? [a, b] : [b, a];
   const { greetings } = newer.greetings.length >= older.greetings.length ? newer : older;
   return {
     ...newer,
     greetings,
-    turnAt: Math.min(a.turnAt, b.turnAt),
+    dueAt: Math.min(a.dueAt, b.dueAt),
     signed: newer.signed ?? older.signed,
     subscription: newer.subscription ?? older.subscription,
   };
@@ -125,11 +125,11 @@ export class MailAdmitter {
       verifyAdmission(admission, verifySignature);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
     const isLive = Math.abs(wallNow() - createdAt) < LIVE_MS;
-    const turnAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);
-    const received = { ...request, createdAt, turnAt };
+    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);
+    const received = { ...request, createdAt, dueAt };
     this.#requests.set(
       admission.who,
-      merged(received, this.#requests.get(admission.who) ?? received),
+      mergeRequests(received, this.#requests.get(admission.who) ?? received),
     );
     return true;
   }
@@ -142,12 +142,12 @@ export class MailAdmitter {
     const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return null;
-    let nextTurnAt: number | null = null;
+    let nextDueAt: number | null = null;
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
-      const { admission, greetings, isLearner, keys, turnAt } = request;
-      if (!isFlushing && turnAt > monotonicNow()) {
-        nextTurnAt = turnAt;
+      const { admission, greetings, isLearner, keys, dueAt } = request;
+      if (!isFlushing && dueAt > monotonicNow()) {
+        nextDueAt = dueAt;
         break;
       }
       if (isLearner && group.learners.areForbidden) {
@@ -185,7 +185,7 @@ export class MailAdmitter {
       this.#deliverGreetings(keys.member, greetings);
     }
     this.#isAdmitting = false;
-    return nextTurnAt;
+    return nextDueAt;
   }
 
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */

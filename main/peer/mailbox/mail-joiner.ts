@@ -25,7 +25,7 @@ import type { JoinPushes } from './ringing.ts';
 import { InvitePreviewReader } from './invite-preview/preview-reader.ts';
 
 /** A seed gets this long to answer before the request is posted. */
-const SEEDS_FIRST_MS = 2_000;
+const SEED_TIMEOUT_MS = 2_000;
 /** A request is posted again after this long, because the request or its welcome may have expired. */
 const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
@@ -50,16 +50,16 @@ export interface MailJoinerDeps {
 export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #abort = new AbortController();
-  readonly #alarm = new Alarm(() => void this.post());
-  readonly #ringAlarm = new Alarm(() => void this.#ring());
+  readonly #postAlarm = new Alarm(() => void this.post());
+  readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
   /** No earlier run has posted a request, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
-  #ringing: Promise<void> | null = null;
+  #pushing: Promise<void> | null = null;
   /** The post that still waits for the rate limit; null once its request is built. */
   #queuedPost: Promise<void> | null = null;
   /** The last post has reached too few relays. */
-  #hasFailed = false;
-  #hasNotice = false;
+  #hasPostFailed = false;
+  #hasRefusalNotice = false;
   #isUnanswered = false;
   /**
    * The tag of refusal notices. Any holder of the link can post under it, so a notice is only reported to the user, and does not end the
@@ -81,14 +81,14 @@ export class MailJoiner {
     const waitMs = deps.greetings.isDue
       ? 0
       : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
-    this.#alarm.set(monotonicNow() + Math.max(SEEDS_FIRST_MS, waitMs));
+    this.#postAlarm.set(monotonicNow() + Math.max(SEED_TIMEOUT_MS, waitMs));
     if (deps.state.machine.pacing.isPageHidden) void this.flush();
   }
 
   /** Posts a due join request and rings the inviter without the usual delays, since this peer may be about to stop. */
   async flush(): Promise<void> {
     await this.postIfDue();
-    await this.#ring();
+    await this.#sendJoinPush();
   }
 
   /** Posts the join request now, unless a relay already has it with all greetings. */
@@ -98,25 +98,25 @@ export class MailJoiner {
   }
 
   /** The request is posted, has no answer, and has not rung yet. */
-  get #mayRing(): boolean {
+  get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.state.data;
     if (joining === null || joining.requestedAt === 0 || this.#abort.signal.aborted) return false;
-    if (this.#hasNotice || (joining.hasRung ?? joining.isRefused) === true) return false;
+    if (this.#hasRefusalNotice || (joining.hasRung ?? joining.isRefused) === true) return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
   #trackChange(): void {
-    if (this.#mayRing) this.#ringAlarm.within(JOIN_PUSH_DELAY_MS);
+    if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
     this.#deps.onChange();
   }
 
   /** Sends the inviter one push notification. A failed push is retried in the next run. */
-  async #ring(): Promise<void> {
-    if (this.#mayRing) await this.previewReader.whenRead();
+  async #sendJoinPush(): Promise<void> {
+    if (this.#maySendJoinPush) await this.previewReader.whenRead();
     const { joinPushes, state } = this.#deps;
     const [{ joinPush }, { joining }] = [this.previewReader, state.data];
-    if (!this.#mayRing || joinPush === null || joining === null) return;
-    await (this.#ringing ??= joinPushes.ring(joinPush).then((hasRung) => {
+    if (!this.#maySendJoinPush || joinPush === null || joining === null) return;
+    await (this.#pushing ??= joinPushes.ring(joinPush).then((hasRung) => {
       if (!hasRung || this.#abort.signal.aborted) return;
       joining.hasRung = true;
       state.changed();
@@ -125,8 +125,8 @@ export class MailJoiner {
 
   /** A relay has been connected and read, so the cause of a failed post may be over. */
   resume(): void {
-    if (!this.#hasFailed) return;
-    this.#hasFailed = false;
+    if (!this.#hasPostFailed) return;
+    this.#hasPostFailed = false;
     void (this.#deps.state.machine.pacing.isPageHidden ? this.flush() : this.postIfDue());
   }
 
@@ -134,8 +134,8 @@ export class MailJoiner {
   receive({ content, tag }: RelayItem): boolean {
     if (tag !== this.refusalTag) return false;
     const { invite, keys } = this.#deps;
-    const mark = refusalIdOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
-    this.#hasNotice ||= listsRefusal(content, mark);
+    const refusalId = refusalIdOf(invite.group, invite.ticket.invite.key, keys.identity.publicKey);
+    this.#hasRefusalNotice ||= listsRefusal(content, refusalId);
     return true;
   }
 
@@ -150,7 +150,7 @@ export class MailJoiner {
     const { state } = this.#deps;
     const { joining } = state.data;
     this.#isUnanswered = true;
-    if (joining !== null && isComplete && (this.#hasNotice || this.#isTooLate)) {
+    if (joining !== null && isComplete && (this.#hasRefusalNotice || this.#hasExpiredUnposted)) {
       joining.isRefused = true;
       state.changed();
     }
@@ -161,7 +161,7 @@ export class MailJoiner {
    * The invite has expired before any request was posted. A request that was posted in time may have been granted, and then asking again
    * brings a new welcome.
    */
-  get #isTooLate(): boolean {
+  get #hasExpiredUnposted(): boolean {
     const { invite, state } = this.#deps;
     const { until } = invite.ticket.invite;
     return state.data.joining?.requestedAt === 0 && until !== 0 && wallNow() > until;
@@ -170,16 +170,16 @@ export class MailJoiner {
   close(): void {
     this.#abort.abort();
     this.previewReader.close();
-    this.#alarm.clear();
-    this.#ringAlarm.clear();
+    this.#postAlarm.clear();
+    this.#pushAlarm.clear();
   }
 
   /** Posts the join request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
   async post(): Promise<void> {
     const { greetings, state } = this.#deps;
     const { joining } = state.data;
-    if (joining === null || this.#isTooLate) return;
-    this.#alarm.clear();
+    if (joining === null || this.#hasExpiredUnposted) return;
+    this.#postAlarm.clear();
     greetings.addQueued();
     await (this.#queuedPost ??= this.#postOnce(joining));
   }
@@ -210,12 +210,12 @@ export class MailJoiner {
     });
     if (this.#abort.signal.aborted) return;
     const isPosted = result !== null && result.storedAt.length > 0;
-    this.#hasFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
-    this.#alarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
+    this.#hasPostFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
+    this.#postAlarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
     joining.requestedAt = wallNow();
     state.changed();
-    if (!this.#hasFailed) greetings.markPosted(records.length);
+    if (!this.#hasPostFailed) greetings.markPosted(records.length);
     this.#trackChange();
   }
 }

@@ -36,7 +36,7 @@ export interface HighlightDeps {
 interface LogScope {
   readonly commit: Seq;
   /** The detached and the pending records. */
-  readonly unnumbered: readonly Message[];
+  readonly uncommitted: readonly Message[];
 }
 
 interface HighlightScope extends LogScope {
@@ -143,13 +143,13 @@ class RecordIndex {
   }
 
   async load(): Promise<void> {
-    const [{ group, history }, { commit, unnumbered }] = [this.#deps, this.#scope];
+    const [{ group, history }, { commit, uncommitted }] = [this.#deps, this.#scope];
     for (const only of ['control-records', 'lists-and-changes'] as const) {
       for await (const entries of history.all(only, commit))
         for (const entry of entries) this.#add(entry);
     }
     const context = { self: group.self, now: Infinity, personOf: group.personOf };
-    for (const record of orderBacklog(unnumbered, context)) this.#add(record);
+    for (const record of orderBacklog(uncommitted, context)) this.#add(record);
   }
 
   #add(record: Message): void {
@@ -166,9 +166,9 @@ class RecordIndex {
   }
 
   async find(message: MessageId): Promise<Message | undefined> {
-    const { commit, unnumbered } = this.#scope;
+    const { commit, uncommitted } = this.#scope;
     const [entry] = await this.#deps.history.read({ only: { message }, from: 1, to: commit });
-    return entry ?? unnumbered.find(({ id }) => id === message);
+    return entry ?? uncommitted.find(({ id }) => id === message);
   }
 
   /**

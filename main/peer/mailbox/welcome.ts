@@ -46,7 +46,7 @@ export async function composeWelcome(
   // Without the detached records, the newcomer could turn to relays that this peer knows to be replaced.
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
-  const unnumbered = [...detached.all(), ...attached];
+  const uncommitted = [...detached.all(), ...attached];
   const credentials = group.admission?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);
@@ -62,7 +62,7 @@ export async function composeWelcome(
   if (entries.length === commit && bytesOf([...entries, ...pending]) <= room) {
     return composer.withEntries({ ...empty, messages: pending }, entries);
   }
-  const messages = await partialRecords(deps, { who, commit, pending }, unnumbered, room);
+  const messages = await partialRecords(deps, { who, commit, pending }, uncommitted, room);
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
 }
 
@@ -70,7 +70,7 @@ export async function composeWelcome(
 async function partialRecords(
   deps: WelcomeDeps,
   scope: Scope,
-  unnumbered: readonly Message[],
+  uncommitted: readonly Message[],
   room: number,
 ): Promise<readonly Message[]> {
   const { group, history } = deps;
@@ -81,11 +81,11 @@ async function partialRecords(
   const free = room - bytesOf(control);
   const highlights = await highlightRecords(
     deps,
-    { commit: scope.commit, unnumbered, isIntroduced },
+    { commit: scope.commit, uncommitted, isIntroduced },
     free - Math.min(NEWEST_BYTES, free / 2),
   );
   const newest = await newestRecords(history, scope, [...control, ...highlights], room);
-  const arrival = new Map(unnumbered.map(({ id }, at) => [id, at]));
+  const arrival = new Map(uncommitted.map(({ id }, at) => [id, at]));
   const others = [...highlights, ...newest].sort(
     (a, b) => (arrival.get(a.id) ?? -1) - (arrival.get(b.id) ?? -1),
   );

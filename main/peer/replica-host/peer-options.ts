@@ -39,7 +39,7 @@ import type { AttachEndpoint } from '../network/pages/group-endpoint.ts';
 import type { Transport } from '../network/transport.ts';
 import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
-import type { EarlyStore } from './commands/greetings.ts';
+import type { EarlyMessageStore } from './commands/greetings.ts';
 import type { ForkRequest } from './membership/fork.ts';
 
 export interface PeerOptions {
@@ -70,7 +70,7 @@ export interface PeerOptions {
   /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
   readonly deviceLink?: string | null;
   /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
-  readonly early?: EarlyStore | undefined;
+  readonly early?: EarlyMessageStore | undefined;
   /** A one-time join code, valid at the peer that made it. */
   readonly code: string | null;
   /** Display name; null: the folder's, or `peer_ID`. */

@@ -2,7 +2,7 @@
 import { CircleCheck } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { isInviteLink } from '../../../shared/invites/link.ts';
-import type { InviteSummary } from '../../../shared/ipc/contract.ts';
+import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
@@ -18,7 +18,7 @@ import { PrivacyHint } from './privacy-hint.tsx';
 /** Result of parsing an invite link. */
 export type InviteParseResult =
   | { readonly kind: 'none' }
-  | { readonly kind: 'read'; readonly invite: InviteSummary }
+  | { readonly kind: 'read'; readonly invite: InviteLinkInfo }
   | { readonly kind: 'refused'; readonly message: string };
 
 interface InvitationFieldProps extends FieldsProps {
@@ -99,7 +99,13 @@ export function LocalPageHint(props: {
   );
 }
 
-function Found({ hasName, invite }: { readonly invite: InviteSummary; readonly hasName: boolean }) {
+function Found({
+  hasName,
+  invite,
+}: {
+  readonly invite: InviteLinkInfo;
+  readonly hasName: boolean;
+}) {
   // Touch mode omits the instructions: the field and the button are the only things on a phone's screen.
   const isTouch = useIsTouch();
   const whatToDo = !isTouch && (hasName ? t.invitation.pressJoin : t.invitation.nameAndJoin);

@@ -1,13 +1,13 @@
 /** The start card's heading in a browser that an invite link has opened. It follows the site's invitation page. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { InviteSummary } from '../../../shared/ipc/contract.ts';
+import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { InvitedPeople } from './invited-people.tsx';
 
-export function InvitedHead({ invite }: { readonly invite: InviteSummary }) {
+export function InvitedHead({ invite }: { readonly invite: InviteLinkInfo }) {
   const [name, by] = [sanitizeLine(invite.name), sanitizeLine(invite.by)];
   return (
     <header className="start-head start-invited">

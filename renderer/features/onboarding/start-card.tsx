@@ -14,7 +14,7 @@ import {
 } from 'react';
 import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FormError, InviteSummary, StartView } from '../../../shared/ipc/contract.ts';
+import type { FormError, InviteLinkInfo, StartView } from '../../../shared/ipc/contract.ts';
 import type { Result } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -144,7 +144,7 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
 }
 
 /** The invite, if it names a group that the user is not in yet. */
-function namedInviteOf(reading: InviteParseResult): InviteSummary | null {
+function namedInviteOf(reading: InviteParseResult): InviteLinkInfo | null {
   if (reading.kind !== 'read') return null;
   const { invite } = reading;
   return invite.known === null && sanitizeLine(invite.name) !== '' ? invite : null;

@@ -17,7 +17,7 @@ import type { Entry } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
-import type { EarlyStore } from '../../replica-host/commands/greetings.ts';
+import type { EarlyMessageStore } from '../../replica-host/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../../replica-host/membership/fork.ts';
 import { randomJoinerId } from '../../replica-host/membership/ids.ts';
 import type { LeaveMode, openPeer } from '../../assembly/peer.ts';
@@ -46,7 +46,7 @@ export interface GroupOpenerOptions {
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
   /** The texts that the user has written for this invite's group before being admitted. */
-  readonly earlyFor: (invite: string) => EarlyStore | undefined;
+  readonly earlyMessagesFor: (invite: string) => EarlyMessageStore | undefined;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
 }
@@ -110,7 +110,7 @@ export interface OpeningAttempt {
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
   isShown: boolean;
   /** A fatal error that the peer reported while it was starting. */
-  earlyError: PeerError | null;
+  startupError: PeerError | null;
   readonly joinProgress: JoinProgress;
 }
 
@@ -133,7 +133,7 @@ export class GroupOpener {
   #offeredFork: Uint8Array | null = null;
   #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
-  #leaving: Promise<unknown> = Promise.resolve();
+  #shutdowns: Promise<unknown> = Promise.resolve();
 
   constructor(ref: GroupRef, options: GroupOpenerOptions, listener: GroupOpenerListener) {
     this.#ref = ref;
@@ -176,7 +176,7 @@ export class GroupOpener {
       openGroup: null,
       failed: false,
       isShown: false,
-      earlyError: null,
+      startupError: null,
       joinProgress: new JoinProgress(params),
     };
     this.#attempt = attempt;
@@ -212,7 +212,7 @@ export class GroupOpener {
   async stopPeer(how?: LeaveMode): Promise<void> {
     const attempt = this.#attempt;
     this.#attempt = null;
-    await this.#untilEnded(this.#stopPeerOf(attempt, how));
+    await this.#trackShutdown(this.#stopPeerOf(attempt, how));
   }
 
   async #stopPeerOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
@@ -230,9 +230,9 @@ export class GroupOpener {
     this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
   }
 
-  #untilEnded(work: Promise<void>): Promise<unknown> {
-    this.#leaving = Promise.all([this.#leaving, work]);
-    return this.#leaving;
+  #trackShutdown(work: Promise<void>): Promise<unknown> {
+    this.#shutdowns = Promise.all([this.#shutdowns, work]);
+    return this.#shutdowns;
   }
 
   #stored(): GroupSettings | null {
@@ -241,7 +241,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
-    const { earlyFor, store, log, openPeerHandle, presence } = this.#options;
+    const { earlyMessagesFor, store, log, openPeerHandle, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onPeerEvent(attempt, { kind: 'file', ...file });
@@ -261,7 +261,7 @@ export class GroupOpener {
         onHolders,
         presence,
         staysReadable: true,
-        ...(inviteLink !== null && { early: earlyFor(inviteLink) }),
+        ...(inviteLink !== null && { early: earlyMessagesFor(inviteLink) }),
         ...(fork && { fork }),
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
@@ -275,7 +275,7 @@ export class GroupOpener {
       await this.#discard(attempt, this.#awaitsWelcome());
       return ok(null);
     }
-    if (attempt.earlyError !== null) return this.#onEnd(attempt, attempt.earlyError);
+    if (attempt.startupError !== null) return this.#retryOrFail(attempt, attempt.startupError);
     if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
     else {
       attempt.joinProgress.applyMailboxStatus(attempt.peer.status().mailbox);
@@ -352,16 +352,16 @@ export class GroupOpener {
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
     if (attempt.failed) return;
     attempt.failed = true;
-    attempt.earlyError = error;
+    attempt.startupError = error;
     // While the peer is starting, `#start` handles the error.
-    if (attempt.peer !== null) void this.#onEnd(attempt, error);
+    if (attempt.peer !== null) void this.#retryOrFail(attempt, error);
   }
 
-  #onEnd(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
+  #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.hasChosenId;
-    if (isRandomIdTaken) return this.#retryWith(attempt, randomJoinerId());
+    if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
     // The peer has already stored a new id in its data folder.
-    if (error.code === 'ROLLED_BACK') return this.#retryWith(attempt, attempt.params.profile.id);
+    if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
     return this.#fail(attempt, error);
   }
 
@@ -369,7 +369,7 @@ export class GroupOpener {
    * Retries under another id, because a member has taken this one or the data folder was restored from an old copy. The
    * peer keeps its own messages, and the window keeps its content meanwhile.
    */
-  async #retryWith(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
+  async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
     const { conversation, params, peer } = attempt;
     this.#options.log.info('another-id', { id: params.profile.id });
     await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
@@ -381,20 +381,20 @@ export class GroupOpener {
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { params } = attempt;
-    const isWanted = this.#attempt === attempt;
+    const isCurrent = this.#attempt === attempt;
     const known = this.#stored() !== null;
-    if (isWanted) {
+    if (isCurrent) {
       this.#options.log.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
       if (known) this.#setPhase({ kind: 'ended', error });
     }
-    await this.#untilEnded(this.#discard(attempt));
+    await this.#trackShutdown(this.#discard(attempt));
     const { host, port } = params.profile;
-    const isTaken = error.code === 'PORT_IN_USE';
-    const free = isTaken ? await network.nextFreePort(host, port + 1) : null;
+    const isPortInUse = error.code === 'PORT_IN_USE';
+    const free = isPortInUse ? await network.nextFreePort(host, port + 1) : null;
     const asked = { byInvite: params.inviteLink !== null, withCode: params.code !== null, known };
     const formError = formErrorFor(error, params.profile, asked, free);
-    if (isWanted && !known) {
+    if (isCurrent && !known) {
       this.#phase = { kind: 'ended', error };
       this.#failure = {
         error: formError,

@@ -4,7 +4,7 @@ import { linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type {
   FormError,
   GroupRef,
-  InviteSummary,
+  InviteLinkInfo,
   JoinForm,
   NewIdentity,
   StartForm,
@@ -130,7 +130,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /** Parses an invite link for the form. */
-  readInvite({ link }: Args<'readInvite'>): Result<InviteSummary, FormError> {
+  readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
     if (linksDevice(link)) return err(notAnInvitation());
     const invite = parseInvite(link);
     if (!invite.ok) {

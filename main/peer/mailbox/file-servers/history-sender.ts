@@ -51,7 +51,7 @@ export class HistorySender {
    * When this device may seal a history. All members see the same need, so their starts are staggered. Null while no device needs a
    * history.
    */
-  #turnAt: number | null = null;
+  #dueAt: number | null = null;
   /** The last letter that was made due for its checkpoint. */
   #lastCheckpointLetter = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
 
@@ -98,7 +98,7 @@ export class HistorySender {
         isBehind: true,
         openOffer: null,
       });
-    this.#turnAt = 0;
+    this.#dueAt = 0;
   }
 
   step(isFlushing: boolean): void {
@@ -120,12 +120,12 @@ export class HistorySender {
     if (next !== undefined) return this.jobs.offer(JOB, servers, () => this.#upload(next));
     if (servers === '') return;
     const due = this.#dueDevices;
-    this.#turnAt =
-      due.length === 0 ? null : (this.#turnAt ?? monotonicNow() + staggerMsOf(roster.view));
-    if (this.#turnAt === null) return;
-    if (isFlushing || this.#turnAt <= monotonicNow())
+    this.#dueAt =
+      due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(roster.view));
+    if (this.#dueAt === null) return;
+    if (isFlushing || this.#dueAt <= monotonicNow())
       this.jobs.offer(JOB, '', () => this.#seal(due));
-    else wakeWithin(this.#turnAt - monotonicNow());
+    else wakeWithin(this.#dueAt - monotonicNow());
   }
 
   /**

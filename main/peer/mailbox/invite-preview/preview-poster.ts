@@ -45,7 +45,7 @@ export class InvitePreviewPoster {
   readonly #abort = new AbortController();
   #updating: Promise<void> = Promise.resolve();
   #isUpdateQueued = false;
-  #checked = { outline: '', at: -Infinity };
+  #checked = { cacheKey: '', at: -Infinity };
 
   constructor(deps: InvitePreviewPosterDeps) {
     this.#deps = deps;
@@ -56,9 +56,9 @@ export class InvitePreviewPoster {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
     const joinPush = invites.length === 0 ? null : this.#deps.joinPushes.source();
-    const outline = JSON.stringify([invites, description, pins, joinPush]);
-    if (outline === this.#checked.outline && monotonicNow() < this.#checked.at + CHECK_MS) return;
-    this.#checked = { outline, at: monotonicNow() };
+    const cacheKey = JSON.stringify([invites, description, pins, joinPush]);
+    if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
+    this.#checked = { cacheKey, at: monotonicNow() };
     void this.flush();
   }
 
@@ -131,8 +131,8 @@ export class InvitePreviewPoster {
     const { core, detached, status } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return null;
-    const unnumbered = [...detached.all(), ...uncommittedInReplica(log)];
-    const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, unnumbered });
+    const uncommitted = [...detached.all(), ...uncommittedInReplica(log)];
+    const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, uncommitted });
     return { description: status.current().description?.text ?? '', pins };
   }
 

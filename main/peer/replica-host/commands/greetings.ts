@@ -19,13 +19,13 @@ import { type RecordRequest, RecordWriter } from '../../record/record-writer.ts'
 import type { Outbox } from './outbox.ts';
 
 /** Where the host keeps the early messages for a group. */
-export interface EarlyStore {
+export interface EarlyMessageStore {
   readonly read: () => readonly EarlyMessage[];
   readonly write: (messages: readonly EarlyMessage[]) => void;
 }
 
 export interface GreetingsDeps {
-  readonly early: EarlyStore | undefined;
+  readonly early: EarlyMessageStore | undefined;
   readonly identity: Identity;
   readonly outbox: Pick<Outbox, 'sendFirst'>;
 }

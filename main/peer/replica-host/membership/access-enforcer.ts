@@ -84,7 +84,7 @@ export class AccessEnforcer {
     }
     const isPresent = (who: PeerKey): boolean =>
       who === group.self || [...members.connected.values()].includes(who);
-    const failure = group.admission?.failureOf(entry, isPresent) ?? null;
+    const failure = group.admission?.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));

@@ -25,7 +25,7 @@ interface Situation {
 
 function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
   const roster = new Roster(founder.publicKey, { isSigned: () => true, verify: verifySignature });
-  const door = new AdmissionControl(testGroup, {
+  const control = new AdmissionControl(testGroup, {
     roster,
     commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
@@ -34,12 +34,12 @@ function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
     writeRecord: () => Promise.resolve(false),
     onRefused: () => undefined,
   });
-  return Object.assign(door, { roster });
+  return Object.assign(control, { roster });
 }
 
 /** A peer that claims to have been admitted with this invite. */
 async function comes(
-  door: AdmissionControl,
+  control: AdmissionControl,
   { ticket, voucher, theirs = testGroup.id }: Coming,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
@@ -51,7 +51,7 @@ async function comes(
     ...(message && { voucher: message }),
   };
   const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
-  const refusal = await door.authorise({ peer, credentials, knock: group, group, theirs });
+  const refusal = await control.authorise({ peer, credentials, knock: group, group, theirs });
   return { admission, refusal };
 }
 
@@ -72,33 +72,33 @@ const over = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }))
 
 test('without a quorum an unconfirmed admission is judged by its invite, until the log could have confirmed it', async () => {
   const now = { hasQuorum: false, isCatchingUp: false };
-  const door = doorIn(now);
+  const control = doorIn(now);
   const [honest, late] = [
-    await comes(door, { ticket: ticketBy(founder) }),
-    await comes(door, { ticket: ticketBy(founder) }),
+    await comes(control, { ticket: ticketBy(founder) }),
+    await comes(control, { ticket: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
-  expect(door.impostors(0)).toEqual([]);
+  expect(control.impostors(0)).toEqual([]);
   now.hasQuorum = true;
   now.isCatchingUp = true;
-  expect(door.impostors(60_000)).toEqual([]);
+  expect(control.impostors(60_000)).toEqual([]);
   now.isCatchingUp = false;
-  expect(door.impostors(60_000)).toEqual([]);
+  expect(control.impostors(60_000)).toEqual([]);
   // A member delivers the admission record.
-  door.roster.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
-  expect(door.impostors(70_000)).toEqual([late.admission.who]);
-  expect(door.impostors(80_000)).toEqual([]);
+  control.roster.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
+  expect(control.impostors(70_000)).toEqual([late.admission.who]);
+  expect(control.impostors(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
-    Array.from({ length: 300 }, () => comes(door, { ticket: ticketBy(founder) })),
+    Array.from({ length: 300 }, () => comes(control, { ticket: ticketBy(founder) })),
   );
   expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
 });
 
 test('an expired invite admits only peers with a member’s admission record from before the expiry', async () => {
-  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
-  const codeOf = async (coming: Coming) => (await comes(door, coming)).refusal?.code ?? null;
+  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const codeOf = async (coming: Coming) => (await comes(control, coming)).refusal?.code ?? null;
   expect(await codeOf({ ticket: over })).toBe('INVITE_EXPIRED');
   expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 999) })).toBeNull();
   expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 1_001) })).toBe(
@@ -114,40 +114,40 @@ test('an expired invite admits only peers with a member’s admission record fro
 });
 
 test('a peer from before a fork learns of the fork only if it was admitted', async () => {
-  const door = doorIn({ hasQuorum: true, isCatchingUp: false });
+  const control = doorIn({ hasQuorum: true, isCatchingUp: false });
   const theirs = new Uint8Array(16).fill(3);
-  const inTime = await comes(door, { ticket: ticketBy(founder), theirs });
+  const inTime = await comes(control, { ticket: ticketBy(founder), theirs });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
-  expect(door.roster.isMember(inTime.admission.who)).toBe(false);
+  expect(control.roster.isMember(inTime.admission.who)).toBe(false);
   const stranger = createIdentity();
-  const { refusal } = await comes(door, { ticket: ticketBy(stranger), theirs });
+  const { refusal } = await comes(control, { ticket: ticketBy(stranger), theirs });
   expect(refusal?.code).toBe('NOT_INVITED');
 });
 
 test('a fork by an unknown peer is trusted only if its invite chain leads to a member', () => {
-  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
   const isBelieved = (ticket: Ticket): boolean => {
     const inviteChain = [admissionFromTicket(ticket, newcomer)];
     const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
-    return door.isForkByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
+    return control.isForkByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
   };
   const ticket = ticketBy(founder);
   expect(isBelieved(ticket)).toBe(true);
   expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
-  expect(door.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
+  expect(control.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
-  door.roster.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
+  control.roster.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
-  door.roster.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  control.roster.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isBelieved(ticket)).toBe(false);
 });
 
 test('a long invite chain is not verified', async () => {
-  const door = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
   const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
   const way = members
     .slice(1)
@@ -162,7 +162,7 @@ test('a long invite chain is not verified', async () => {
       seq: 0,
       inviteChain: way.slice(0, length),
     } as const;
-    return door.authorise({ peer, credentials, knock: group, group, theirs: group });
+    return control.authorise({ peer, credentials, knock: group, group, theirs: group });
   };
   expect(await outcomeOf(16)).toBeNull();
   expect((await outcomeOf(17))?.code).toBe('WAIT');

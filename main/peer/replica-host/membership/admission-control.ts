@@ -23,7 +23,7 @@ import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
-import { encodeClosureProof } from '../../keys/invite-closure.ts';
+import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
 import type { Ticket } from '../../keys/invite.ts';
 import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';
 import {
@@ -44,7 +44,7 @@ export const JOIN_CODE_MS = 10 * 60_000;
  * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
  * handshake timeout.
  */
-const DECISION_MS = 2_000;
+const COMMIT_TIMEOUT_MS = 2_000;
 
 /**
  * After this long with a quorum, milliseconds, all members have submitted their pending admissions. A connected peer that is
@@ -83,7 +83,7 @@ export interface AdmissionDeps {
 }
 
 /** A join code made by this peer, and the invite derived from it. */
-interface Code {
+interface IssuedJoinCode {
   readonly knock: Uint8Array;
   readonly ticket: Ticket;
 }
@@ -131,7 +131,7 @@ export class AdmissionControl {
   readonly #group: Group;
   readonly #roster: ReadonlyRoster;
   /** Ordered by expiry. */
-  #codes: readonly Code[] = [];
+  #codes: readonly IssuedJoinCode[] = [];
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
@@ -253,7 +253,7 @@ export class AdmissionControl {
     // A peer from before a fork is only told of the fork, and gets no connection.
     return refusal !== null || isOtherFork
       ? refusal
-      : this.#judgeUnconfirmed(remote, credentials.seq, inviteChain);
+      : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
   }
 
   /** Validates an invite chain that starts at a member. */
@@ -270,8 +270,8 @@ export class AdmissionControl {
     const problem = this.#roster.termsProblemWith(first, at);
     // The peer may have joined before the expiry, which the log will show soon.
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
-    if (problem !== null) return this.#plainRefusalFor(problem);
-    return this.#leadsTo(who, inviteChain) ? null : NOT_INVITED;
+    if (problem !== null) return this.#refusalWithoutEvidence(problem);
+    return this.#isValidChainTo(who, inviteChain) ? null : NOT_INVITED;
   }
 
   /** True for a member, and for a peer with a valid invite chain from one. */
@@ -280,7 +280,7 @@ export class AdmissionControl {
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;
     const chain = this.#unknownSuffixOf(credentials.inviteChain);
-    return chain.length <= UNKNOWN_CHAIN_MAX && this.#leadsTo(key, chain);
+    return chain.length <= UNKNOWN_CHAIN_MAX && this.#isValidChainTo(key, chain);
   }
 
   /**
@@ -293,7 +293,7 @@ export class AdmissionControl {
   }
 
   /** Verifies that the chain ends at `who`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
-  #leadsTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
+  #isValidChainTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
     const start = inviteChain[0]?.invite.maker;
     return (
       start !== undefined &&
@@ -302,11 +302,11 @@ export class AdmissionControl {
   }
 
   /**
-   * Judges a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
+   * Authorises a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
    * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link impostors} later
    * reports the false claims.
    */
-  #judgeUnconfirmed(
+  #authoriseUnconfirmed(
     remote: AuthenticatedPeer,
     seq: Seq,
     [first]: readonly Admission[],
@@ -383,7 +383,7 @@ export class AdmissionControl {
    * If the committed record is a void admission of a peer for which `isPresent` holds, returns that peer and its refusal.
    * `isMember` is checked last, since it searches the pending records and is the most expensive check.
    */
-  failureOf(
+  refusalForVoidAdmission(
     { body, sentAt }: Message,
     isPresent: (who: PeerKey) => boolean,
   ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
@@ -438,26 +438,26 @@ export class AdmissionControl {
   /** Includes evidence that the joining peer can verify, since this member does not identify itself to it. */
   #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
-    const refusal = this.#plainRefusalFor(problem);
+    const refusal = this.#refusalWithoutEvidence(problem);
     const records = this.#roster.revocationEvidenceFor(invite);
-    const entries = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
-    if (records.length + entries.length === 0) return refusal;
-    const evidence = encodeClosureProof({ roots: this.#group.roots, records, entries });
+    const uses = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
+    if (records.length + uses.length === 0) return refusal;
+    const evidence = encodeInvalidInviteProof({ roots: this.#group.roots, records, uses });
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
   /** The refusal without evidence. If the invite's maker is unknown and this peer may be behind, the joining peer is told to retry. */
-  #plainRefusalFor(problem: AdmissionProblem): Refusal {
+  #refusalWithoutEvidence(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#deps.hasQuorum() && !this.#deps.isCatchingUp();
     return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];
   }
 
-  /** Resolves once the peer's admission record is committed, or after {@link DECISION_MS}. */
+  /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */
   async #waitForCommit(who: PeerKey): Promise<void> {
     if (this.#roster.isFinalMember(who)) return;
     await withTimeout(
       new Promise<void>((resolve) => this.#commitWaiters.set(who, resolve)),
-      DECISION_MS,
+      COMMIT_TIMEOUT_MS,
     );
     this.#commitWaiters.delete(who);
   }

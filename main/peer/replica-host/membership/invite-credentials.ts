@@ -9,7 +9,7 @@ import {
   type Invite,
   inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
-import { type HeldInvite, verifyClosureProof } from '../../keys/invite-closure.ts';
+import { type HeldInvite, verifyInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
 import { type JoinCodeKeys, deriveJoinCodeKeys } from '../../keys/join-code.ts';
 import { groupOf, type GroupRoots } from '../../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
@@ -112,7 +112,7 @@ export class InviteCredentials {
       return true;
     return (
       evidence !== undefined &&
-      this.#heldInvites().some((held) => verifyClosureProof(held, evidence, isSigned))
+      this.#heldInvites().some((held) => verifyInvalidInviteProof(held, evidence, isSigned))
     );
   }
 

@@ -6,11 +6,11 @@ import { encodeAppointment, encodeKey } from '../../../shared/record/membership.
 import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
-  type InviteClosureProof,
-  encodeClosureProof,
+  type InvalidInviteProof,
+  encodeInvalidInviteProof,
   type HeldInvite,
-  verifyClosureProof,
-} from './invite-closure.ts';
+  verifyInvalidInviteProof,
+} from './invalid-invite-proof.ts';
 import { createGroup } from './group-id.ts';
 import { createIdentity } from './identity.ts';
 import { createInvite, ticketOf, admissionFromTicket } from './invite.ts';
@@ -25,9 +25,9 @@ function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };
 }
 
-function isShown(closing: Partial<InviteClosureProof>, isSigned = (): boolean => true): boolean {
-  const whole = { roots: testGroup.roots, records: [], entries: [], ...closing };
-  return verifyClosureProof(held, encodeClosureProof(whole), isSigned);
+function verifies(proof: Partial<InvalidInviteProof>, isSigned = (): boolean => true): boolean {
+  const whole = { roots: testGroup.roots, records: [], uses: [], ...proof };
+  return verifyInvalidInviteProof(held, encodeInvalidInviteProof(whole), isSigned);
 }
 
 const revocationBy = (author: string) => act(author, REVOCATION, encodeKey(ticket.invite.key));
@@ -48,17 +48,17 @@ test.each<[string, readonly Message[], boolean]>([
   ['an admin was appointed', [appointment], false],
   ['nothing', [], false],
 ])('%s', (_what, records, isTrue) => {
-  expect(isShown({ records })).toBe(isTrue);
-  expect(isShown({ records }, () => false)).toBe(false);
+  expect(verifies({ records })).toBe(isTrue);
+  expect(verifies({ records }, () => false)).toBe(false);
   const { roots } = createGroup(founder.publicKey);
-  expect(isShown({ records, roots })).toBe(false);
+  expect(verifies({ records, roots })).toBe(false);
 });
 
 test('an invite is exhausted by as many distinct, signed uses as it allows', () => {
   const [one, two] = [1, 2].map((id) => admissionFromTicket(ticket, keyOf(id)));
   if (one === undefined || two === undefined) throw new Error('nobody has come');
-  expect(isShown({ entries: [one, two] })).toBe(true);
-  expect(isShown({ entries: [one, one] })).toBe(false);
-  expect(isShown({ entries: [one, { ...two, who: keyOf(3) }] })).toBe(false);
-  expect(verifyClosureProof(held, new Uint8Array(100), () => true)).toBe(false);
+  expect(verifies({ uses: [one, two] })).toBe(true);
+  expect(verifies({ uses: [one, one] })).toBe(false);
+  expect(verifies({ uses: [one, { ...two, who: keyOf(3) }] })).toBe(false);
+  expect(verifyInvalidInviteProof(held, new Uint8Array(100), () => true)).toBe(false);
 });

@@ -23,15 +23,15 @@ import { SIGNATURE_BYTES, verifySignature } from './identity.ts';
 export type InviteUse = Pick<Admission, 'who' | 'signature'>;
 
 /** The evidence that an invite is no longer valid. */
-export interface InviteClosureProof {
+export interface InvalidInviteProof {
   readonly roots: GroupRoots;
   /**
    * Membership records. The last one revokes the invite, or removes or retires its creator; those before it link devices and
    * appoint its author as an admin, starting from the founder.
    */
   readonly records: readonly Message[];
-  /** The uses that have exhausted the invite's limit. Despite the name, these are no log entries. */
-  readonly entries: readonly InviteUse[];
+  /** The uses that have exhausted the invite's limit. */
+  readonly uses: readonly InviteUse[];
 }
 
 /** What a joining peer knows of its invite. */
@@ -41,56 +41,56 @@ export interface HeldInvite {
   readonly group: Uint8Array | null;
 }
 
-export function encodeClosureProof({ records, entries, roots }: InviteClosureProof): Uint8Array {
+export function encodeInvalidInviteProof({ records, uses, roots }: InvalidInviteProof): Uint8Array {
   const w = new ByteWriter();
   w.bytes(encodeRoots(roots));
   w.u8(records.length > 0 ? 1 : 0);
   if (records.length > 0) writeMessages(w, records);
-  w.u16(entries.length);
-  for (const { signature, who } of entries) {
+  w.u16(uses.length);
+  for (const { signature, who } of uses) {
     w.key(who);
     w.bytes(signature);
   }
   return w.take();
 }
 
-function decodeClosureProof(bytes: Uint8Array): InviteClosureProof | null {
+function decodeInvalidInviteProof(bytes: Uint8Array): InvalidInviteProof | null {
   const r = new ByteReader(bytes);
   const roots = readRoots(r);
   const records = r.flag() ? readMessages(r) : [];
   const count = r.count(r.u16(), KEY_BYTES + SIGNATURE_BYTES);
-  const entries: InviteUse[] = [];
-  while (entries.length < count && r.error === null) {
-    entries.push({ who: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
+  const uses: InviteUse[] = [];
+  while (uses.length < count && r.error === null) {
+    uses.push({ who: r.key(), signature: r.bytes(SIGNATURE_BYTES) });
   }
   r.end();
-  return r.error === null ? { roots, records, entries } : null;
+  return r.error === null ? { roots, records, uses } : null;
 }
 
 /** Whether `message` is signed by its author, in the group with this origin id. */
 export type IsSignedInGroup = (origin: Uint8Array, message: Message) => boolean;
 
-/** Whether `evidence`, an encoded {@link InviteClosureProof}, proves that the held invite is no longer valid. */
-export function verifyClosureProof(
+/** Whether `evidence`, an encoded {@link InvalidInviteProof}, proves that the held invite is no longer valid. */
+export function verifyInvalidInviteProof(
   held: HeldInvite,
   evidence: Uint8Array,
   isSigned: IsSignedInGroup,
 ): boolean {
-  const proof = decodeClosureProof(evidence);
+  const proof = decodeInvalidInviteProof(evidence);
   if (proof === null) return false;
-  return isUsedUp(held, proof.entries) || isEndedByRecords(held, proof, isSigned);
+  return isUsedUp(held, proof.uses) || isInvalidatedByRecords(held, proof, isSigned);
 }
 
-function isUsedUp({ invite }: HeldInvite, entries: readonly InviteUse[]): boolean {
-  if (invite.uses === 0 || new Set(entries.map(({ who }) => who)).size < invite.uses) return false;
-  return entries.every(({ signature, who }) =>
+function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
+  if (invite.uses === 0 || new Set(uses.map(({ who }) => who)).size < invite.uses) return false;
+  return uses.every(({ signature, who }) =>
     verifySignature(invite.key, admissionSignedBytes(who), signature),
   );
 }
 
-function isEndedByRecords(
+function isInvalidatedByRecords(
   { group, invite }: HeldInvite,
-  { records, roots }: InviteClosureProof,
+  { records, roots }: InvalidInviteProof,
   isSigned: IsSignedInGroup,
 ) {
   const { id, origin } = groupOf(roots);
@@ -108,12 +108,12 @@ function isEndedByRecords(
       continue;
     }
     const isByAdmin = admins.has(personOf(author));
-    const ends =
+    const invalidates =
       (payload.kind === 'revocation' && payload.invite === invite.key) ||
       (payload.kind === 'retirement' &&
         payload.who === invite.maker &&
         invite.device !== 'recovery');
-    if (ends) return isByAdmin || personOf(author) === personOf(invite.maker);
+    if (invalidates) return isByAdmin || personOf(author) === personOf(invite.maker);
     if (!isByAdmin) return false;
     if (payload.kind === 'removal' && personOf(payload.who) === personOf(invite.maker)) return true;
     if (payload.kind === 'appointment' && payload.isAdmin) admins.add(personOf(payload.who));
