@@ -21,7 +21,7 @@ export interface Decisions {
   /** The devices that were linked or retired. Every other key is a person of its own. */
   readonly devices: ReadonlyMap<PeerKey, DeviceSpan>;
   /** The seqs of departure records whose author is not the last device of its person, who therefore stays a member. */
-  readonly stayed: ReadonlySet<Seq>;
+  readonly deviceOnlyDepartures: ReadonlySet<Seq>;
 }
 
 /**

@@ -56,7 +56,14 @@ export const PENDING_SEQ: Seq = Infinity;
 
 type State = Pick<
   RosterState,
-  'admittedDevices' | 'linked' | 'ranks' | 'removed' | 'invites' | 'proofs' | 'direct' | 'isDirect'
+  | 'admittedDevices'
+  | 'linked'
+  | 'adminRights'
+  | 'removed'
+  | 'invites'
+  | 'proofs'
+  | 'direct'
+  | 'isDirect'
 >;
 
 /** Members, admins and invites at one point of a group's history. */
@@ -65,7 +72,7 @@ export class RosterState {
   readonly admittedDevices: Map<PeerKey, AdmittedMember>;
   /** The devices that each person has linked to the first one, in order. */
   readonly linked: Map<PersonKey, readonly PeerKey[]>;
-  ranks: Admins;
+  adminRights: Admins;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
   /** The group was founded as a direct chat, so it admits no second person until its DIRECT record is applied. */
@@ -81,7 +88,7 @@ export class RosterState {
   constructor(from: State) {
     this.admittedDevices = new Map(from.admittedDevices);
     this.linked = new Map(from.linked);
-    this.ranks = from.ranks.copy((device) => this.personOf(device));
+    this.adminRights = from.adminRights.copy((device) => this.personOf(device));
     this.removed = new Map(from.removed);
     this.invites = new Map(from.invites);
     this.proofs = new Map(from.proofs);
@@ -92,7 +99,7 @@ export class RosterState {
   /** The current devices of the admins. */
   get admins(): ReadonlySet<PeerKey> {
     this.#admins ??= new Set(
-      [...this.ranks.all(PENDING_SEQ)].flatMap((who) => this.devicesOf(who)),
+      [...this.adminRights.all(PENDING_SEQ)].flatMap((who) => this.devicesOf(who)),
     );
     return this.#admins;
   }
@@ -158,7 +165,7 @@ export class RosterState {
     if (terms === null) return;
     this.direct = terms;
     // A direct chat has no admins. The fork history is left empty, because a fork would create an interim admin.
-    this.ranks = new Admins(new ForkHistory([]), [], (device) => this.personOf(device));
+    this.adminRights = new Admins(new ForkHistory([]), [], (device) => this.personOf(device));
     this.#admins = null;
   }
 
@@ -204,7 +211,7 @@ export class RosterState {
     const invite = this.invites.get(key);
     if (invite === undefined) return;
     const author = this.personOf(by.author);
-    if (this.personOf(invite.maker) === author || this.ranks.isAdmin(author, seq))
+    if (this.personOf(invite.maker) === author || this.adminRights.isAdmin(author, seq))
       this.#markRevoked(invite, by);
   }
 
@@ -228,7 +235,7 @@ export class RosterState {
   /** Whether the device `by` may remove the person of `who` with a message at this seq. */
   mayRemove(by: PeerKey, who: PeerKey, seq: Seq): boolean {
     if (!this.isMember(by) || !this.hasPersonOf(who)) return false;
-    return this.ranks.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
+    return this.adminRights.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq);
   }
 
   /**
@@ -255,18 +262,18 @@ export class RosterState {
 
   #appoint(by: Message, { isAdmin, who }: Appointment, seq: Seq): void {
     const [author, person] = [this.personOf(by.author), this.personOf(who)];
-    if (!this.ranks.isAdmin(author, seq) || !this.hasPersonOf(who)) return;
+    if (!this.adminRights.isAdmin(author, seq) || !this.hasPersonOf(who)) return;
     if (isAdmin) {
-      this.ranks.appoint(author, person, seq);
+      this.adminRights.appoint(author, person, seq);
       this.proofs.set(person, by);
       this.#admins = null;
-    } else if (this.ranks.mayRemoveOrDemote(author, person, seq)) {
+    } else if (this.adminRights.mayRemoveOrDemote(author, person, seq)) {
       this.#dismiss(person, seq);
     }
   }
 
   #dismiss(who: PersonKey, seq: Seq): void {
-    this.ranks.dismiss(who, seq);
+    this.adminRights.dismiss(who, seq);
     this.#admins = null;
   }
 

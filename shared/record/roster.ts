@@ -66,7 +66,7 @@ export class Roster {
   /** The devices that were linked or retired. */
   readonly #devices = new Map<PeerKey, DeviceSpan>();
   /** The seqs of departures whose person is still a member on another device. */
-  readonly #stayed = new Set<Seq>();
+  readonly #deviceOnlyDepartures = new Set<Seq>();
   /** The devices that have left by a final record, and have not come back. */
   readonly #departed = new Set<PeerKey>();
   /** Hidden messages, each with the admin who hid it. */
@@ -87,7 +87,7 @@ export class Roster {
         [founder, { person: founder, admission: null, seq: 1, voucher: null }],
       ]),
       linked: new Map(),
-      ranks: Admins.of(founder, this.#forks),
+      adminRights: Admins.of(founder, this.#forks),
       removed: new Map(),
       invites: new Map(),
       proofs: new Map(),
@@ -114,9 +114,9 @@ export class Roster {
       return;
     const { who } = payload;
     const admitted = this.#final.admittedDevices.get(who);
-    const decisive =
+    const effectiveRecord =
       payload.kind === 'admission' ? admitted?.voucher : this.#final.removed.get(who);
-    if (admitted === undefined || decisive?.id !== id) return;
+    if (admitted === undefined || effectiveRecord?.id !== id) return;
     const { person } = admitted;
     const from = admitted.seq ?? seq;
     if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
@@ -129,21 +129,24 @@ export class Roster {
   /** Announcing a name cancels a device's departure, as in `GroupProfile`. */
   #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
-    const isAbout =
+    const isDepartureOrReturn =
       body[0] === DEPARTURE || (body[0] === MEMBER_NAME && this.#departed.has(author));
-    if (!isAbout || payloadOf(body).kind === 'void' || !this.#checks.isSigned(message)) return;
+    if (!isDepartureOrReturn || payloadOf(body).kind === 'void' || !this.#checks.isSigned(message))
+      return;
     if (body[0] === MEMBER_NAME) {
       this.#departed.delete(author);
       return;
     }
     this.#departed.add(author);
     const devices = this.#final.devicesOf(this.#final.personOf(author));
-    if (devices.some((device) => !this.#departed.has(device))) this.#stayed.add(seq);
+    if (devices.some((device) => !this.#departed.has(device))) this.#deviceOnlyDepartures.add(seq);
   }
 
   /** Whether a member is an admin at `seq`, which must be the latest final seq. */
   isFinalAdmin(who: PeerKey, seq: Seq): boolean {
-    return this.#final.isMember(who) && this.#final.ranks.isAdmin(this.#final.personOf(who), seq);
+    return (
+      this.#final.isMember(who) && this.#final.adminRights.isAdmin(this.#final.personOf(who), seq)
+    );
   }
 
   #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
@@ -196,9 +199,9 @@ export class Roster {
   #isMembershipRecord(message: Message): boolean {
     const type = message.body[0] ?? 0;
     if (type === DIRECT) return this.#checks.isSigned(message);
-    const isOfDevices = type >= DEVICE_INVITE && type <= RETIREMENT;
+    const isDeviceRecord = type >= DEVICE_INVITE && type <= RETIREMENT;
     return (
-      (isOfDevices || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isSigned(message)
+      (isDeviceRecord || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isSigned(message)
     );
   }
 
@@ -223,7 +226,7 @@ export class Roster {
       byAdmins: new Set(this.#byAdmins.slice(before)),
       members: this.#members,
       devices: this.#devices,
-      stayed: this.#stayed,
+      deviceOnlyDepartures: this.#deviceOnlyDepartures,
     };
   }
 

@@ -50,7 +50,7 @@ interface KnownPerson {
   readonly isAdmitted?: true;
 }
 
-const NEVER: IsSigned = () => false;
+const NEVER_SIGNED: IsSigned = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false };
 
@@ -96,7 +96,7 @@ export const NOTHING_DECIDED: Decisions = {
   byAdmins: new Set(),
   members: new Map(),
   devices: new Map(),
-  stayed: new Set(),
+  deviceOnlyDepartures: new Set(),
 };
 
 /** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
@@ -157,7 +157,7 @@ function foldMessage(
   isSigned: IsSigned,
   decided: Decisions,
 ): Step {
-  const { byAdmins, members, stayed } = decided;
+  const { byAdmins, members, deviceOnlyDepartures } = decided;
   const entry = withPersonAsAuthor(signed, decided);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.filings, signed, assignedTopic);
@@ -165,18 +165,20 @@ function foldMessage(
     return { state, change: null };
   // A retired device's key may be a thief's, so its signature proves nothing any more.
   const isRetired = isRetiredAt(decided, signed.author, signed.seq);
-  const payload = verifiedPayloadOf(signed, isRetired ? NEVER : isSigned);
+  const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : isSigned);
   switch (payload.kind) {
     case 'text':
     case 'erased':
     case 'unknown':
       return withRow(state, entry, topic === undefined ? payload : { ...payload, topic });
     case 'departure':
-      return stayed.has(entry.seq) ? { state, change: null } : withRow(state, entry, payload);
+      return deviceOnlyDepartures.has(entry.seq)
+        ? { state, change: null }
+        : withRow(state, entry, payload);
     case 'pick': {
       const { author } = entry;
-      const belongs = isMemberAt(members, entry);
-      return { state, change: belongs ? { ...payload, author, seq: entry.seq } : null };
+      const isMember = isMemberAt(members, entry);
+      return { state, change: isMember ? { ...payload, author, seq: entry.seq } : null };
     }
     case 'deletion':
     case 'edit':

@@ -35,8 +35,8 @@ export function RemovalDialog(props: {
       <p>{texts.body(name)}</p>
       {hasOtherInvites && (
         <ToggleField
-          label={texts.endInvites}
-          hint={texts.endInvitesHint(name)}
+          label={texts.revokeInvites}
+          hint={texts.revokeInvitesHint(name)}
           checked={revokesInvites}
           onChange={setRevokesInvites}
         />

@@ -123,8 +123,8 @@ export const group = {
       title: (name: string) => `${name} entfernen?`,
       body: (name: string) =>
         `${name} behält, was schon da ist, und bekommt nichts Neues. Der Einladungslink von ${name} gilt nicht mehr: Wer ihn noch braucht, bekommt einen neuen.`,
-      endInvites: 'Auch alle anderen offenen Einladungen beenden',
-      endInvitesHint: (name: string) =>
+      revokeInvites: 'Auch alle anderen offenen Einladungen beenden',
+      revokeInvitesHint: (name: string) =>
         `Vielleicht hat ${name} eine davon bekommen und könnte damit wiederkommen.`,
       keep: 'Abbrechen',
       remove: 'Entfernen',

@@ -131,8 +131,8 @@ export const group = {
       title: (name: string) => `Remove ${name}?`,
       body: (name: string) =>
         `${name} keeps what is there now and gets nothing new. The link that they came with stops working: if others still need it, send them a new one.`,
-      endInvites: 'End all other open invitations, too',
-      endInvitesHint: (name: string) =>
+      revokeInvites: 'End all other open invitations, too',
+      revokeInvitesHint: (name: string) =>
         `${name} may have been sent one of them, and could come back with it.`,
       keep: 'Cancel',
       remove: 'Remove',

@@ -74,17 +74,17 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'rights-stay-on-the-first-device': {
     file: '../record/roster-state.ts',
-    find: 'this.ranks.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq)',
-    replace: 'this.ranks.mayRemoveOrDemote(by, this.personOf(who), seq)',
+    find: 'this.adminRights.mayRemoveOrDemote(this.personOf(by), this.personOf(who), seq)',
+    replace: 'this.adminRights.mayRemoveOrDemote(by, this.personOf(who), seq)',
   },
   'appointment-is-for-a-device': {
     file: '../record/roster-state.ts',
-    find: 'this.ranks.appoint(author, person, seq)',
-    replace: 'this.ranks.appoint(author, who, seq)',
+    find: 'this.adminRights.appoint(author, person, seq)',
+    replace: 'this.adminRights.appoint(author, who, seq)',
   },
   'one-device-leaves-for-all': {
     file: '../record/roster.ts',
-    find: 'this.#stayed.add(seq)',
+    find: 'this.#deviceOnlyDepartures.add(seq)',
     replace: 'return',
   },
   'devices-speak-for-themselves': {
@@ -94,12 +94,12 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'device-picks-for-itself': {
     file: '../view/fold.ts',
-    find: 'belongs ? { ...payload, author, seq',
-    replace: 'belongs ? { ...payload, author: signed.author, seq',
+    find: 'isMember ? { ...payload, author, seq',
+    replace: 'isMember ? { ...payload, author: signed.author, seq',
   },
   'retired-device-edits': {
     file: '../view/fold.ts',
-    find: 'isRetired ? NEVER : isSigned',
+    find: 'isRetired ? NEVER_SIGNED : isSigned',
     replace: 'isSigned',
   },
   'person-depends-on-later-entries': {

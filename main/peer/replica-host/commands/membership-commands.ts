@@ -186,13 +186,13 @@ export class MembershipCommands implements MembershipHandlers {
    * A removed member could rejoin under a new key with the invite that it used, or with any other link that it has
    * seen. Its own invites end with the removal.
    */
-  #revokeInvitesOf(who: PersonKey, all: boolean): void {
+  #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
     const roster = this.#deps.group.roster;
     const usedInvite = roster?.admittedDevices.get(who)?.admission?.invite.key;
     for (const invite of roster?.invites.values() ?? []) {
       const mayHaveLink =
         invite.key === usedInvite ||
-        (all && invite.device === undefined && roster?.personOf(invite.maker) !== who);
+        (revokesAll && invite.device === undefined && roster?.personOf(invite.maker) !== who);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.trySendAutomatic(REVOCATION, encodeKey(invite.key));
     }

@@ -97,7 +97,7 @@ export class AccessEnforcer {
     const decoded = decodeRemovalEvidence(bytes);
     if (decoded === null || roster === undefined) return false;
     const { isFinal, message, vouchers = [] } = decoded;
-    const unknown = vouchers.filter((voucher) => {
+    const newVouchers = vouchers.filter((voucher) => {
       const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
       const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
       return (
@@ -106,7 +106,7 @@ export class AccessEnforcer {
         roster.applyPending(voucher)
       );
     });
-    const evidence = { isFinal, message, vouchers: unknown };
+    const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldRemove(message)) {
       if (roster.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
     } else if (isFinal && !roster.removed.has(self) && roster.applyCommittedElsewhere(message)) {
