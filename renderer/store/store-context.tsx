@@ -15,10 +15,13 @@ export function ChatProvider(props: { readonly chat: ChatStore; readonly childre
 
 /** Selects part of the state; re-renders when its identity changes. */
 export function useChat<T>(select: (state: ChatState) => T): T {
-  return useStore(must(use(ChatContext), 'a chat store above').store, select);
+  return useStore(
+    must(use(ChatContext), 'the component is inside a ChatContext provider').store,
+    select,
+  );
 }
 
 /** The store's actions, stable for its lifetime. */
 export function useActions(): ChatActions {
-  return must(use(ChatContext), 'a chat store above').actions;
+  return must(use(ChatContext), 'the component is inside a ChatContext provider').actions;
 }

@@ -61,7 +61,8 @@ export function selectMail(
   const last = entries.findLastIndex((one) => isDue(one) && one.item.kind === 'message');
   let from = last < 0 ? 0 : entries.findIndex(isDue);
   let to = from;
-  while (to <= last && tryReserve(must(entries[to], 'up to the last one'), space.bytes)) to++;
+  while (to <= last && tryReserve(must(entries[to], 'the entry index is in range'), space.bytes))
+    to++;
   const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
   const dueBytes = used;
   if (dueBytes === 0) return null;

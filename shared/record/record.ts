@@ -375,9 +375,9 @@ export function digestOfUnsigned(
 function digestInputOf(context: RecordContext, type: number, content: Uint8Array): Uint8Array {
   const { group, author, after, sentAt } = context;
   digestInput.set(group);
-  assert(writeKey(author, digestInput, 16), 'an author is a key');
+  assert(writeKey(author, digestInput, 16), 'the author is a valid public key');
   if (after === null) digestInput.fill(0, 48, 64);
-  else assert(writeUuid(after, digestInput, 48), 'a message is known by a UUID');
+  else assert(writeUuid(after, digestInput, 48), 'the previous message id is a valid UUID');
   digestInputView.setUint32(64, Math.floor(sentAt / 0x1_0000_0000));
   digestInputView.setUint32(68, sentAt >>> 0);
   digestInput[72] = type;

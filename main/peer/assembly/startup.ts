@@ -109,7 +109,7 @@ export class Startup {
       return err(hasLeftForGood);
     const listening = await network.listen();
     if (!listening.ok) return listening;
-    await metadata.update({ port: must(network.listening, 'it listens').port });
+    await metadata.update({ port: must(network.listening, 'the peer is listening').port });
     this.#awaitsMail = await this.#deps.mailbox.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));

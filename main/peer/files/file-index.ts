@@ -81,7 +81,9 @@ export class FileIndex {
     if (payload.kind !== 'text' || payload.file === undefined) return null;
     const { digest, size } = payload.file;
     const { author, id, sentAt } = message;
-    const salt = Uint8Array.from(must(decodeRecord(message.body), 'it has a payload').salt);
+    const salt = Uint8Array.from(
+      must(decodeRecord(message.body), 'a file message is a valid record').salt,
+    );
     this.#sent.set(id, { message: id, author, sentAt, digest, size, salt });
     this.#digests.set(id, digest);
     const known = this.#files.get(digest) ?? new KnownFile();

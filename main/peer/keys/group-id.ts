@@ -98,7 +98,7 @@ export function forkSignedBytes({
   from,
   hash,
 }: Omit<GroupFork, 'signature'>): Uint8Array {
-  assert(hash.length === DIGEST_BYTES, 'a chain hash is a digest');
+  assert(hash.length === DIGEST_BYTES, 'the chain hash has DIGEST_BYTES bytes');
   const w = new ByteWriter();
   w.u53(from);
   w.bytes(hash);

@@ -42,7 +42,7 @@ export function fragmentsOf(
   const signed = concatBytes(identity.sign(concatBytes(CONTEXT, bytes)), bytes);
   const [id, each] = [secureRandomBytes(ID_BYTES), capacity - HEADER_BYTES];
   const count = Math.ceil(signed.length / each);
-  assert(count <= FRAGMENTS_MAX, 'a letter has a bounded size');
+  assert(count <= FRAGMENTS_MAX, 'a letter has at most FRAGMENTS_MAX fragments');
   return Array.from({ length: count }, (_, index) =>
     concatBytes(id, Uint8Array.of(index, count), signed.subarray(index * each, (index + 1) * each)),
   );

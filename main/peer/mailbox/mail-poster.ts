@@ -273,7 +273,7 @@ export class MailPoster {
       devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
     );
     // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
-    const fragment = must(fragments[index], 'within the letter');
+    const fragment = must(fragments[index], 'the fragment index is in range');
     const content = sealer.seal(fragment, [keys.box, ...boxes], { ccRecipients });
     return { signer: keys.signer, tag, content };
   }

@@ -418,7 +418,7 @@ export class Mailbox {
   async #start(state: MailStore): Promise<void> {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
-      must(this.#deps.options, 'it takes part').relays(),
+      must(this.#deps.options, 'an active mailbox has options').relays(),
       this.#deps.openRinging({ roster: this.#roster, state, wake: () => this.#service?.wake() }),
     ]);
     if (this.#isClosed) return;

@@ -44,6 +44,6 @@ export class BufferBudget {
     const [first] = this.#held.keys();
     if (first === undefined) return;
     this.hold(first, 0);
-    first.destroy(new Error('too much waits on all links together'));
+    first.destroy(new Error('the total buffer limit of all connections is exceeded'));
   }
 }

@@ -102,7 +102,7 @@ class ConnectionManager implements Connections {
 
   constructor(options: ConnectionsOptions, transport: Transport, versions: Versions) {
     const nameBytes = encodeUtf8(options.self.name).length;
-    assert(nameBytes <= NAME_BYTES_MAX, 'the name is longer than a HELLO carries');
+    assert(nameBytes <= NAME_BYTES_MAX, 'the name fits into a HELLO frame');
     this.#options = options;
     this.#transport = transport;
     this.#versions = versions;

@@ -67,7 +67,7 @@ export class RelayedStream {
       case 'data':
         this.#unacknowledged += segment.bytes.length;
         if (this.#unacknowledged > RELAY_WINDOW_BYTES)
-          this.destroy(new Error('more than was asked for'));
+          this.destroy(new Error('the sender exceeded the flow-control window'));
         else if (this.tunnel.push(segment.bytes)) this.#grantCredit();
         return;
       case 'more':

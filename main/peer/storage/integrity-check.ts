@@ -189,8 +189,8 @@ function chainStateBefore(
 function followsFrom(previous: Uint8Array, row: LogRow): boolean {
   if (!isValidLogRow(row)) return false;
   const [seq, number, leader, kindCode, idBytes, authorBytes, afterBytes, sentAt, body, hash] = row;
-  const kind = must(ENTRY_KINDS[kindCode], 'a whole row has a kind');
-  const id = must(readUuid(idBytes, 0), 'a whole row has an id');
+  const kind = must(ENTRY_KINDS[kindCode], 'an intact log row has a valid kind');
+  const id = must(readUuid(idBytes, 0), 'an intact log row has a valid id');
   const after = afterBytes === null ? null : readUuid(afterBytes, 0);
   const author = hexOf(authorBytes);
   const unhashed = { seq, epoch: { number, leader }, kind, id, author, after, sentAt, body };

@@ -39,8 +39,8 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   if (state.group_id === null) return { metadata, group: null, durable: null };
   const group: StoredGroup = {
     id: plain(state.group_id),
-    roots: plain(must(state.group_roots, 'a group has roots')),
-    credentials: plain(must(state.credentials, 'a member came somehow')),
+    roots: plain(must(state.group_roots, 'state.group_roots is set')),
+    credentials: plain(must(state.credentials, 'state.credentials is set')),
   };
   const first = firstOfTail(db, state.mark, limits);
   return {
@@ -63,12 +63,12 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
 function metadataOf(state: StateRow, selfId: number): FolderMetadata {
   return {
     selfId,
-    privateKey: plain(must(state.identity_seed, 'a peer has a key')),
-    name: must(state.name, 'a peer has a name'),
-    host: must(state.host, 'a peer has a host'),
-    port: must(state.port, 'a peer has a port'),
+    privateKey: plain(must(state.identity_seed, 'state.identity_seed is set')),
+    name: must(state.name, 'state.name is set'),
+    host: must(state.host, 'state.host is set'),
+    port: must(state.port, 'state.port is set'),
     anywhere: state.anywhere === 1,
-    createdAt: must(state.created_at, 'a peer was created some time'),
+    createdAt: must(state.created_at, 'state.created_at is set'),
     ...(state.stale !== null && { stale: state.stale }),
   };
 }

@@ -135,7 +135,7 @@ export function rowOf(stored: StoredRow): Row {
 
 /** What the view stores of a well-formed record: its type in one byte, and its content. */
 export function bodyOf(record: Uint8Array): Uint8Array {
-  const { content, type } = must(decodeRecord(record), 'the fold has read this record');
+  const { content, type } = must(decodeRecord(record), 'the record of a folded row is valid');
   const body = runtime.allocUnsafe(1 + content.length);
   body[0] = type;
   body.set(content, 1);

@@ -196,7 +196,7 @@ export class DraftAttachments {
     const scope = { group, topic };
     let restored: DraftAttachment;
     if (file === null) {
-      const gone = Promise.reject(new Error('only its name was stored'));
+      const gone = Promise.reject(new Error('the draft attachment has no stored content'));
       restored = { ...this.#attach(scope, new File([], name), gone), isLost: true };
     } else if (wave === null) {
       restored = { ...this.#attach(scope, file, this.#probe(file)), isUnchanged };

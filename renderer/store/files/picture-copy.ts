@@ -15,7 +15,7 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
     Math.max(1, Math.floor(side * share)),
   ) as [number, number];
   const context = new OffscreenCanvas(width, height).getContext('2d');
-  if (context === null) throw new Error('no room to draw the picture');
+  if (context === null) throw new Error('could not create a 2D canvas context');
   context.imageSmoothingQuality = 'high';
   context.drawImage(picture, 0, 0, width, height);
   const { data } = context.getImageData(0, 0, width, height);

@@ -15,7 +15,7 @@ const NOTHING = new Uint8Array(0);
  */
 export function sealFrame(frame: Uint8Array): Uint8Array {
   const length = frame.length - HEADER_BYTES;
-  assert(length > 0 && length <= FRAME_BYTES_MAX, `a frame of ${length} bytes`);
+  assert(length > 0 && length <= FRAME_BYTES_MAX, `the frame length ${length} is in range`);
   frame[0] = length >>> 24;
   frame[1] = length >>> 16;
   frame[2] = length >>> 8;
@@ -65,7 +65,7 @@ export class FrameDecoder {
   push(chunk: Uint8Array): void {
     assert(
       this.#at === this.#chunk.length || this.#error !== null,
-      'frames left in the last chunk',
+      'the previous chunk is fully consumed',
     );
     this.#chunk = chunk as Uint8Array<ArrayBuffer>;
     this.#at = 0;

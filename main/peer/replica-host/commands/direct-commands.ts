@@ -39,7 +39,7 @@ export class DirectCommands {
 
   /** The salt in the group's id. */
   get salt(): Uint8Array {
-    return must(this.#deps.group.current, 'only an open group has one').roots.salt;
+    return must(this.#deps.group.current, 'the group is open when its salt is read').roots.salt;
   }
 
   /** The aliases of both people in this chat. */
@@ -71,7 +71,7 @@ export class DirectCommands {
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
   signAlias(chat: string, person: PersonKey): Uint8Array {
     const { group, identity } = this.#deps;
-    const { origin } = must(group.current, 'only an open group signs');
+    const { origin } = must(group.current, 'the group is open when signing');
     return createAlias(identity, { group: hexOf(origin), chat, person });
   }
 

@@ -89,7 +89,7 @@ export class GroupState {
     if (stored === null) return;
     const joinedWith = decodeCredentials(stored.credentials);
     if (joinedWith.ok) this.#joinedWith = joinedWith.value;
-    this.enter(groupOf(must(decodeRoots(stored.roots), 'the store has checked the group')));
+    this.enter(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
   }
 
   get current(): Group | null {

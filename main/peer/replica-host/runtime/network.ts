@@ -153,10 +153,10 @@ export class PeerNetwork {
       lifecycle.fail(listening.error);
       return;
     }
-    const { address, port } = must(this.#listening, 'it listens');
+    const { address, port } = must(this.#listening, 'the peer is listening');
     await metadata.update({ port });
     this.#onMoved(address);
-    this.discover(must(group.current, 'only a member invites').id, port);
+    this.discover(must(group.current, 'the group is known before an invite is made').id, port);
   }
 
   async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
