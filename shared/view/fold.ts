@@ -23,7 +23,7 @@ import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 export interface ViewState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
-  /** The place of the last row; 0 without any. */
+  /** The row count, which is also the index of the last row. */
   readonly places: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolSummary | null;

@@ -1,6 +1,6 @@
 /**
- * The rows of a conversation as the user sees them, numbered consecutively by their place. Not every log entry produces
- * a row, and a row's place never changes. The renderer knows these types; it never sees the log.
+ * The rows of a conversation as the user sees them, each with a consecutive row index (`place`). Not every log entry produces
+ * a row, and a row's index never changes. The renderer knows these types; it never sees the log.
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';

@@ -97,7 +97,6 @@ function newRowGeneration(): number {
   return rowGenerations;
 }
 
-/** The conversation of one open group. */
 export class Conversation {
   readonly unread: UnreadTracker;
   readonly #options: ConversationOptions;
@@ -397,7 +396,7 @@ export class Conversation {
   }
 }
 
-/** The last contiguous rows. Of two rows with the same position, the later one wins. */
+/** The last contiguous rows. Of two rows with the same index, the later one wins. */
 function lastRows(known: readonly Row[], places: RowIndex): readonly Row[] {
   const byPlace = new Map(known.map((row) => [row.place, row]));
   const rows: Row[] = [];

@@ -23,7 +23,7 @@ export interface EventTranslatorOptions {
   readonly store: SettingsStore;
   /** Emits an event to the windows. */
   readonly emit: (event: GroupEvent) => void;
-  /** The group's card may have changed. */
+  /** The group's entry in the group list may have changed. */
   readonly changed: () => void;
 }
 
@@ -168,7 +168,6 @@ export class EventTranslator {
   }
 }
 
-/** A group's fields in a notification. */
 function notificationFieldsOf(
   stored: GroupSettings,
 ): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {

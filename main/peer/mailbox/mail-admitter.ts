@@ -42,7 +42,7 @@ export interface MailAdmitterDeps {
   readonly state: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
-  /** A request was refused, because its invite has ended. */
+  /** A request was refused, because its invite is no longer valid. */
   readonly onRefused: (request: JoinRequest) => void;
   /** The request's device is admitted: by this peer just now (`isByThisPeer`), or earlier. */
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;

@@ -85,7 +85,7 @@ export class MailJoiner {
     if (deps.state.machine.pacing.isPageHidden) void this.flush();
   }
 
-  /** Posts a due join request and rings the inviter without the usual delays, since this peer may be about to stop. */
+  /** Posts a due join request and sends the join push without the usual delays, since this peer may be about to stop. */
   async flush(): Promise<void> {
     await this.postIfDue();
     await this.#sendJoinPush();
@@ -97,7 +97,7 @@ export class MailJoiner {
     if (state.data.joining?.requestedAt === 0 || greetings.isDue) await this.post();
   }
 
-  /** The request is posted, has no answer, and has not rung yet. */
+  /** The request is posted and unanswered, and no join push was sent yet. */
   get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.state.data;
     if (joining === null || joining.requestedAt === 0 || this.#abort.signal.aborted) return false;
@@ -130,7 +130,7 @@ export class MailJoiner {
     void (this.#deps.state.machine.pacing.isPageHidden ? this.flush() : this.postIfDue());
   }
 
-  /** Returns false if the item is no notice of refusals. */
+  /** Returns false if the item is not a refusal notice. */
   receive({ content, tag }: RelayItem): boolean {
     if (tag !== this.refusalTag) return false;
     const { invite, keys } = this.#deps;

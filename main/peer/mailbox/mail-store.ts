@@ -132,7 +132,7 @@ const STATE = v.object({
       hasRung: v.optional(v.literal(true)),
     }),
   ),
-  /** The last preview that a relay has stored, by invite. */
+  /** The last invite preview that a relay has stored, by invite. */
   teasers: v.optional(v.record(key, v.object({ digest: hex, writtenAt: count })), () => ({})),
   /** The evidence of a fork that a member has announced. */
   fork: hex,

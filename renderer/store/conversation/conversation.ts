@@ -1,5 +1,5 @@
 /**
- * The renderer's cache of the conversation: pages of final rows by position, with pending messages on top. Pure. Rows
+ * The renderer's cache of the conversation: pages of final rows by row index, with pending messages on top. Pure. Rows
  * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
@@ -34,7 +34,7 @@ export interface ConversationState extends Omit<ConversationView, 'rows'> {
   readonly belowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly foldedPending: FoldedPending;
-  /** Position of the viewport, which decides eviction. */
+  /** Row index of the viewport, which decides eviction. */
   readonly viewport: RowIndex;
 }
 
@@ -62,19 +62,19 @@ export function conversationIn(
   return withRows(withPendingReplaced(empty, pending), rows);
 }
 
-/** The topic argument that makes a row request use this conversation's positions. */
+/** The topic argument that makes a row request use this conversation's row indexes. */
 export function topicFilterOf({ topic }: Pick<ConversationState, 'topic'>): {
   readonly topic?: TopicId;
 } {
   return topic === undefined ? {} : { topic };
 }
 
-/** The index of the page that holds a position. */
+/** The index of the page that holds a row. */
 export function pageOf(place: RowIndex): number {
   return Math.floor((place - 1) / PAGE_SIZE);
 }
 
-/** The stored final row at a position, if it is loaded. */
+/** The stored final row at an index, if it is loaded. */
 export function finalRowAt({ pages }: ConversationState, place: RowIndex): Row | undefined {
   return pages.get(pageOf(place))?.[(place - 1) % PAGE_SIZE];
 }
@@ -103,7 +103,7 @@ export function withChange(
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 
-/** Inserts rows at their positions. */
+/** Inserts rows at their indexes. */
 export function withRows(conversation: ConversationState, rows: readonly Row[]): ConversationState {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);

@@ -480,7 +480,6 @@ export class GroupOpener {
   }
 }
 
-/** The initial settings of a new group. */
 const NEW_GROUP_SETTINGS = {
   title: '',
   readTo: null,

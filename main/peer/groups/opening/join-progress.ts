@@ -1,4 +1,4 @@
-/** What the joining screen shows for one attempt: the state of the join request in the mailbox, or what is in the way. */
+/** What the joining screen shows for one attempt: the state of the join request in the mailbox, or why joining fails. */
 import { type JoiningPhase, leadsToWrongHost } from '../../../../shared/ipc/contract.ts';
 import { hasUsableRelay } from '../../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';

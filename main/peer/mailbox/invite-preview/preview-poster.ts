@@ -1,4 +1,4 @@
-/** The inviter's side of previews: keeps a current one on the relays for each of this device's open invites. */
+/** The inviter's side of invite previews: keeps a current one on the relays for each of this device's open invites. */
 import { DAY_MS } from '../../../../shared/durations.ts';
 import {
   isEmptyInvitePreview,
@@ -23,7 +23,7 @@ import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */
 const INVITES_MAX = 4;
-/** Relays forget, so an unchanged preview is posted again after this long. */
+/** Relays expire events, so an unchanged preview is posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
 /** After this long, the next `wake` also checks the pinned messages for edits, and retries a failed post. */
 const CHECK_MS = 60_000;
@@ -55,8 +55,8 @@ export class InvitePreviewPoster {
   wake(): void {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
-    const joinPush = invites.length === 0 ? null : this.#deps.joinPushes.source();
-    const cacheKey = JSON.stringify([invites, description, pins, joinPush]);
+    const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.source();
+    const cacheKey = JSON.stringify([invites, description, pins, pushVersion]);
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { cacheKey, at: monotonicNow() };
     void this.flush();
@@ -113,14 +113,14 @@ export class InvitePreviewPoster {
     const preview =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (preview === null) return;
-    const joinPush = joinPushes.source();
+    const pushVersion = joinPushes.source();
     // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
     const digest = hexOf(
-      hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, joinPush]))),
+      hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),
     );
     const isDue = ({ key }: OwnInvite): boolean => {
       const posted = previews[key];
-      if (posted === undefined) return !isEmptyInvitePreview(preview) || joinPush !== null;
+      if (posted === undefined) return !isEmptyInvitePreview(preview) || pushVersion !== null;
       return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
     };
     await Promise.all(invites.filter(isDue).map((one) => this.#post(one, { preview, digest })));

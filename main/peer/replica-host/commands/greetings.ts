@@ -18,7 +18,7 @@ import { type Identity, secureRandomBytes } from '../../keys/identity.ts';
 import { type RecordRequest, RecordWriter } from '../../record/record-writer.ts';
 import type { Outbox } from './outbox.ts';
 
-/** Where the host keeps the early messages for a group. */
+/** Where the host keeps the texts that the user writes before being admitted. */
 export interface EarlyMessageStore {
   readonly read: () => readonly EarlyMessage[];
   readonly write: (messages: readonly EarlyMessage[]) => void;

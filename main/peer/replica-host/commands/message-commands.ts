@@ -132,7 +132,7 @@ export class MessageCommands implements MessageHandlers {
     return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
   }
 
-  /** Enqueues the record that files the next message under its topic, unless that message is refused. */
+  /** Enqueues the next message's topic assignment, unless that message is refused. */
   #enqueueTopicAssignmentFor(checked: EncodeResult, topic: MessageContext['topic']): EncodeResult {
     const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
     return assigned.ok ? checked : assigned;

@@ -109,7 +109,7 @@ export class Outbox {
     return Promise.all(sent);
   }
 
-  /** Called once the replica runs. */
+  /** Supplies the record signer once the replica runs. Until then, {@link flush} does nothing. */
   open(write: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
     this.#write = write;
   }

@@ -58,7 +58,7 @@ export class InviteCredentials {
     return this.#localInvites.map(({ group }) => group);
   }
 
-  /** The credentials for the one of {@link keys} that the other side has accepted. */
+  /** The credentials for `knock`, the key from {@link keys} that the other side has accepted. */
   credentials(knock: Uint8Array): Credentials {
     if (this.#codeKeys !== null) {
       const signature = identityFromPrivateKey(this.#codeKeys.privateKey).sign(
@@ -89,7 +89,7 @@ export class InviteCredentials {
     return verifyMemberCredentials(credentials, group, peer.key, verifySignature);
   }
 
-  /** A join code names no group. An invite names the group id of its time, and the group may have forked since. */
+  /** A join code names no group. An invite names the group id at its creation, and the group may have forked since. */
   #isInvitedGroup(roots: GroupRoots, knock: Uint8Array): boolean {
     const { id, origin } = groupOf(roots);
     return this.#codeKeys !== null || bytesEqual(id, knock) || bytesEqual(origin, knock);
