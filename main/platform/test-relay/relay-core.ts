@@ -324,12 +324,16 @@ function idOf({ content, created_at, kind, pubkey, tags }: Omit<NostrEvent, 'id'
     .digest('hex');
 }
 
+/** The relays of one process get the same events, and share the work of checking them. */
+const verified = new Set<string>();
+
 export function isSigned(event: NostrEvent): boolean {
   const bytes = (hex: string): Uint8Array => Buffer.from(hex, 'hex');
-  return (
-    idOf(event) === event.id &&
-    schnorr.verify(bytes(event.sig), bytes(event.id), bytes(event.pubkey))
-  );
+  if (idOf(event) !== event.id) return false;
+  const key = event.id + event.sig;
+  if (!verified.has(key) && schnorr.verify(bytes(event.sig), bytes(event.id), bytes(event.pubkey)))
+    verified.add(key);
+  return verified.has(key);
 }
 
 function isEphemeral({ kind }: NostrEvent): boolean {

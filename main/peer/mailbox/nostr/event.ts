@@ -19,6 +19,13 @@ const TAGS_MAX = 8;
 const HEX = /^[0-9a-f]*$/;
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 
+/**
+ * The latest signatures that are known to be valid, by event id. Each own event is read back from every relay, and checking a
+ * signature takes milliseconds. The id is a hash that covers the author's key.
+ */
+const validSignatures = new Map<string, string>();
+const VALID_SIGNATURES_MAX = 512;
+
 export interface NostrEvent {
   readonly id: string;
   readonly pubkey: string;
@@ -65,7 +72,14 @@ export function signEvent(
   const unsigned = { ...fields, pubkey: hexOf(schnorr.getPublicKey(signer)) };
   const hash = hashOf(unsigned);
   const sig = schnorr.sign(hash, signer, crypto.randomFill(new Uint8Array(32)));
-  return { ...unsigned, id: hexOf(hash), sig: hexOf(sig) };
+  const event = { ...unsigned, id: hexOf(hash), sig: hexOf(sig) };
+  cacheSignature(event);
+  return event;
+}
+
+function cacheSignature({ id, sig }: NostrEvent): void {
+  if (validSignatures.size === VALID_SIGNATURES_MAX) validSignatures.clear();
+  validSignatures.set(id, sig);
 }
 
 export function eventOf(
@@ -130,10 +144,11 @@ export function tagOf(event: NostrEvent): string | null {
 /** Checks the id, then the signature. */
 export function isAuthentic(event: NostrEvent): boolean {
   const hash = hashOf(event);
-  return (
-    hexOf(hash) === event.id &&
-    schnorr.verify(bytesOfHex(event.sig), hash, bytesOfHex(event.pubkey))
-  );
+  if (hexOf(hash) !== event.id) return false;
+  if (validSignatures.get(event.id) === event.sig) return true;
+  if (!schnorr.verify(bytesOfHex(event.sig), hash, bytesOfHex(event.pubkey))) return false;
+  cacheSignature(event);
+  return true;
 }
 
 /** Null if the content is not base64, or too long. */
