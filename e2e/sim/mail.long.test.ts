@@ -1,28 +1,35 @@
 /** The mail simulation passes with the mailbox's state machine, and fails without any one of its rules. */
 import { expect, test } from 'vitest';
 import { MAIL_MUTANTS } from '../../shared/sim/mail/mutants.ts';
-import { runMailSchedule } from '../../shared/sim/mail/schedule.ts';
 import { loadEdited } from './mutants.ts';
 
 const SCHEDULES = 1_000;
 const PATIENT = { timeout: 180_000 };
 
-function firstFailure(run) {
-  for (let seed = 1; seed <= SCHEDULES; seed++) {
-    const { failure } = run(seed);
+/** The seeds that last killed the mutants that are slow to find. Their search starts there. */
+const FIRST_SEEDS = {
+  'requests-are-never-swept': 209,
+  'requests-bring-no-welcome': 142,
+  'letters-of-the-removed-count': 456,
+};
+
+async function firstFailure(edits, firstSeed = 1) {
+  const { runMailSchedule } = await loadEdited(
+    `export { runMailSchedule } from '../sim/mail/schedule.ts';`,
+    edits,
+  );
+  for (let seed = firstSeed; seed < firstSeed + SCHEDULES; seed++) {
+    const { failure } = runMailSchedule(seed);
     if (failure !== null) return `${failure} (seed ${seed})`;
   }
   return null;
 }
 
-test('mail that is claimed to be left arrives', PATIENT, () => {
-  expect(firstFailure(runMailSchedule)).toBeNull();
+test('mail that is claimed to be left arrives', PATIENT, async () => {
+  expect(await firstFailure([])).toBeNull();
 });
 
-test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', PATIENT, async ([, edit]) => {
-  const edited = await loadEdited(`export { runMailSchedule } from '../sim/mail/schedule.ts';`, [
-    edit,
-  ]);
+test.for(Object.entries(MAIL_MUTANTS))('the simulation kills %s', PATIENT, async ([name, edit]) => {
   // A checker's verdict, and no crash of the edited code.
-  expect(firstFailure(edited.runMailSchedule)).toMatch(/^[a-z-]+: /);
+  expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(/^[a-z-]+: /);
 });

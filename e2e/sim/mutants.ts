@@ -40,7 +40,12 @@ export async function loadEdited<T>(source: string, edits: readonly SourceEdit[]
   const result = await build({
     configFile: false,
     logLevel: 'error',
-    build: { ssr: true, write: false, minify: false, rolldownOptions: { input: entry } },
+    build: {
+      ssr: true,
+      write: false,
+      minify: false,
+      rolldownOptions: { input: entry, treeshake: false },
+    },
     plugins: [
       {
         name: 'edited',

@@ -93,6 +93,7 @@ export const learnerMutants: readonly Mutant[] = [
       },
     ],
     within: 200,
+    seed: 10,
     mode: 'learners',
   },
   {

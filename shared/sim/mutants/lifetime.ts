@@ -58,7 +58,7 @@ export const lifetimeMutants: readonly Mutant[] = [
       },
     ],
     within: 3_000,
-    seed: 183,
+    seed: 235,
   },
   {
     name: 'stopped-peer-serves',

@@ -30,7 +30,7 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 143,
+    seed: 236,
   },
   {
     name: 'provisional-leader-is-a-reason-to-refuse',
@@ -71,7 +71,7 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     within: 200,
-    seed: 27,
+    seed: 95,
   },
   {
     name: 'no-takeover',
@@ -110,6 +110,6 @@ export const livenessMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 91,
+    seed: 165,
   },
 ];

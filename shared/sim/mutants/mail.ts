@@ -97,6 +97,7 @@ export const mailMutants: readonly Mutant[] = [
       { file: 'replication/append.ts', find: ' || !isChain(s, fresh)', replace: '' },
     ],
     within: 200,
+    seed: 59,
     mode: 'mail',
   },
   {

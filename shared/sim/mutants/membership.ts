@@ -138,6 +138,7 @@ export const membershipMutants: readonly Mutant[] = [
       },
     ],
     within: 100,
+    seed: 69,
   },
   {
     name: 'unlinked-newcomer-left-alone',

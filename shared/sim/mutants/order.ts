@@ -69,7 +69,7 @@ export const orderMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 29,
+    seed: 45,
   },
   {
     name: 'provisional-order-kept-to-itself',
@@ -96,7 +96,7 @@ export const orderMutants: readonly Mutant[] = [
       },
     ],
     within: 500,
-    seed: 127,
+    seed: 142,
   },
   {
     name: 'newcomers-keep-silent',

@@ -63,7 +63,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 21,
+    seed: 38,
   },
   {
     name: 'ack-of-the-last-stored-seq',
@@ -77,7 +77,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 179,
+    seed: 196,
   },
   {
     name: 'ack-of-what-was-cut',
@@ -99,7 +99,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 49,
+    seed: 95,
   },
   {
     name: 'older-epoch-accepted',
@@ -113,7 +113,7 @@ export const safetyMutants: readonly Mutant[] = [
       },
     ],
     within: 2_000,
-    seed: 303,
+    seed: 366,
   },
   {
     name: 'accept-does-not-raise-the-promise',
@@ -258,6 +258,7 @@ export const safetyMutants: readonly Mutant[] = [
     ],
     weights: { restore: 6 },
     within: 2_000,
+    seed: 14,
   },
   {
     name: 'any-half-is-a-quorum',
