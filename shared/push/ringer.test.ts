@@ -242,3 +242,24 @@ test('the end of a mute does not ring for the texts within it', () => {
   pass(10);
   expect(ada.dutyOf('ada', now)).toBe('none');
 });
+
+test.each([
+  ['is the first, and stands for the texts before it', {}, ['2 in ×1']],
+  ['leaves a mention its own ring', { mentioned: [MIA] }, ['2 in ×1', '2 hello ×1']],
+])('a newcomer’s ring for the admission %s', (_, part, expected) => {
+  const { ada, now, pass, rings, say } = group();
+  ada.admitted(MIA, now);
+  say(ada, 'hello', part);
+  pass(1);
+  ada.add(MIA, { kind: 'admission', id: null, text: 'in', isValid: () => true }, now);
+  pass(60);
+  expect(rings).toEqual(expected);
+});
+
+test('texts ring a newcomer after all if this peer posts no welcome', () => {
+  const { ada, now, pass, rings, say } = group();
+  ada.admitted(MIA, now);
+  say(ada, 'hello');
+  pass(60);
+  expect(rings).toEqual(['30 hello ×1']);
+});

@@ -32,6 +32,8 @@ const RECEIPT_MS = 3_000;
  * it may be behind on its mail.
  */
 const LATE_SUBSCRIPTION_MS = 60_000;
+/** How long texts wait for a newly admitted device's welcome, before which it could not show them. */
+const WELCOME_MS = 30_000;
 /** A claim from further in the future comes from a wrong clock, and throttles nothing. */
 const SKEW_MS = 2_000;
 
@@ -144,6 +146,8 @@ export class Ringer {
    * still while this device sleeps.
    */
   readonly #rungAt = new Map<number, number>();
+  /** The devices that this peer has admitted but not welcomed, with the monotonic time until which their texts wait. */
+  readonly #awaitingWelcome = new Map<PeerKey, number>();
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
 
@@ -246,11 +250,18 @@ export class Ringer {
   /** Queues an alert that no other peer knows of, and that therefore needs no claim in a letter. */
   add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
+    if (alert.kind !== 'admission' || !this.#awaitingWelcome.delete(device)) return;
+    // The admission's push replaces those for the texts that have waited. Mentions follow it.
+    const waited = this.#batches.get(`${device} text`)?.alerts ?? [];
+    this.#batches.delete(`${device} text`);
+    const subscriber = this.#subscribers().find(({ key }) => key === device);
+    const mentions = waited.filter((one) => subscriber !== undefined && isMention(one, subscriber));
+    this.#enqueue(device, mentions, now, {});
   }
 
   /**
    * Removes and returns the rings that are due. With `isStopping`, all delays are skipped. With `mayFreeze`, as in a hidden page, only the
-   * wait before a trailing ring is.
+   * waits for a welcome and before a trailing ring are.
    */
   takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly Ring[] {
     const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
@@ -273,6 +284,7 @@ export class Ringer {
       const isTrailing = isThrottled && mention === undefined;
       const dueAt = Math.max(
         notBefore,
+        mayFreeze ? 0 : (this.#awaitingWelcome.get(device) ?? 0),
         isTrailing && !mayFreeze ? lastAt + QUIET_MS : 0,
         subscriber.isOnlineElsewhere ? firstAt + OTHER_DEVICE_GRACE_MS : 0,
       );
@@ -320,7 +332,8 @@ export class Ringer {
   }
 
   /** This peer has admitted a device. Texts that were claimed before the admission must not ring it. */
-  admitted(device: PeerKey): void {
+  admitted(device: PeerKey, now: Now): void {
+    this.#awaitingWelcome.set(device, now.monotonic + WELCOME_MS);
     for (const { served } of this.#ownClaims) served.add(device);
   }
 

@@ -151,7 +151,7 @@ export class PushSender implements Ringing {
   }
 
   admitted(device: PeerKey, subscription: Subscription | undefined): void {
-    this.#ringer.admitted(device);
+    this.#ringer.admitted(device, now());
     if (subscription !== undefined) this.#subscribers.requested.set(device, subscription);
   }
 
