@@ -1,11 +1,12 @@
 /** Translates one group's message and file events into renderer events, notifications and evidence of members' activity. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
-import type { PeerEvent, PeerKey, PeerStatus, PendingMessage } from '../../../shared/model.ts';
+import type { PeerEvent, PeerStatus, PendingMessage } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
 import { memberWithId, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
+import type { ClockOffsets } from './clock-offsets.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
 import type { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
@@ -38,7 +39,7 @@ interface SessionParts {
   readonly presences: PresenceTracker;
   readonly readMarkSync: ReadMarkSync;
   readonly readState: ReadState;
-  readonly clockOffsetOf: (device: PeerKey) => number;
+  readonly clockOffsets: ClockOffsets;
 }
 
 export class EventTranslator {
@@ -133,7 +134,7 @@ export class EventTranslator {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#group.lastStatus?.key)
-        this.#group.presences.trackActive(device, sentAt - this.#group.clockOffsetOf(device));
+        this.#group.presences.trackActive(device, sentAt - this.#group.clockOffsets.of(device));
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {

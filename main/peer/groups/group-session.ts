@@ -26,16 +26,15 @@ import { personOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
-import type { Clocks } from '../../../shared/view/written-at.ts';
-import type { Peer } from '../assembly/peer.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import { isLoopbackHost } from '../addresses.ts';
-import type { EarlyMessageStore } from '../replica-host/commands/greetings.ts';
 import type { ViewClient } from '../view/views.ts';
+import { ClockOffsets } from './clock-offsets.ts';
 import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { DirectChatState } from './direct-chat-state.ts';
+import { EarlyMessages } from './drafts/early-messages.ts';
 import { EventTranslator, type EventTranslatorOptions } from './event-translator.ts';
 import { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupCardOf, groupTitleOf, ownMemberOf } from './group-card.ts';
@@ -83,6 +82,7 @@ export class GroupSession implements GroupHandlers {
   readonly traceSharing: TraceSharing;
   readonly mailbox: GroupMailbox;
   readonly directChat: DirectChatState;
+  readonly clockOffsets: ClockOffsets;
   readonly #options: GroupSessionOptions;
   readonly #events: EventTranslator;
   /** The user's person; null until the peer is ready. */
@@ -95,6 +95,7 @@ export class GroupSession implements GroupHandlers {
   constructor(ref: GroupRef, options: GroupSessionOptions) {
     this.ref = ref;
     this.#options = options;
+    this.clockOffsets = new ClockOffsets(ref, options.store);
     this.#events = new EventTranslator(this, options);
     this.directChat = new DirectChatState(ref, {
       store: options.store,
@@ -241,6 +242,16 @@ export class GroupSession implements GroupHandlers {
     });
   }
 
+  get earlyMessages(): EarlyMessages {
+    return this.#earlyMessagesFor(this.opener.prefill?.invite ?? null);
+  }
+
+  /** Stored under the group id in the invite, so that they survive a refused invite and go out with the next. */
+  #earlyMessagesFor(invite: string | null): EarlyMessages {
+    const key = inviteGroupId(invite) ?? this.ref;
+    return new EarlyMessages(key, this.#options.store, this.#options.changed);
+  }
+
   postGreetings(): void {
     this.peer?.latestInstance.mailbox.postGreetings();
   }
@@ -383,7 +394,7 @@ export class GroupSession implements GroupHandlers {
         else this.presences.receive(who, frame);
       },
       mailed: (who: PeerKey, at: number, hasReadMark: boolean) =>
-        this.presences.trackLetter(who, at - this.clockOffsetOf(who), hasReadMark),
+        this.presences.trackLetter(who, at - this.clockOffsets.of(who), hasReadMark),
     };
     const listener: GroupOpenerListener = {
       onStarted: (peer) => this.traceSharing.attach(peer),
@@ -423,17 +434,7 @@ export class GroupSession implements GroupHandlers {
       onRefused: refused,
       onLeaving: (peer) => this.presences.trackLeaving(peer.status().peers),
     };
-    const earlyMessagesFor = (invite: string): EarlyMessageStore | undefined => {
-      const to = inviteGroupId(invite);
-      if (to === null) return undefined;
-      return {
-        read: () => store.early(to),
-        write: (messages) => {
-          store.saveEarly(to, messages);
-          changed();
-        },
-      };
-    };
+    const earlyMessagesFor = (invite: string): EarlyMessages => this.#earlyMessagesFor(invite);
     return new GroupOpener(
       this.ref,
       { store, log, earlyMessagesFor, openPeerHandle, presence },
@@ -475,20 +476,6 @@ export class GroupSession implements GroupHandlers {
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
   }
 
-  /** How far a device's clock is known to be ahead, milliseconds. */
-  clockOffsetOf(device: PeerKey): number {
-    return this.#stored()?.clocks?.[device] ?? 0;
-  }
-
-  /** Persists the members' clock offsets: the author of a message written while this app was closed may be offline now. */
-  #mergeAndSaveClockOffsets(peer: Peer): Clocks {
-    const { ahead, now } = peer.clocks;
-    const known = Object.entries({ ...this.#stored()?.clocks, ...ahead });
-    const clocks = Object.fromEntries(known.filter(([, offset]) => offset !== 0));
-    this.#options.store.updateGroupLater(this.ref, { clocks });
-    return { now, ahead: Object.fromEntries(known) };
-  }
-
   #createConversation(
     attempt: Readonly<OpeningAttempt>,
     peer: PeerHandle,
@@ -517,10 +504,10 @@ export class GroupSession implements GroupHandlers {
         return {
           packed,
           decided: instance.decisionsFrom(from),
-          clocks: this.#mergeAndSaveClockOffsets(instance),
+          clocks: this.clockOffsets.update(instance.clocks),
         };
       },
-      clocks: () => this.#mergeAndSaveClockOffsets(peer.latestInstance),
+      clocks: () => this.clockOffsets.update(peer.latestInstance.clocks),
       onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
         this.#options.emit({ kind: 'rows-changed', payload: change });

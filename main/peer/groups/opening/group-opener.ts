@@ -46,7 +46,7 @@ export interface GroupOpenerOptions {
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
   /** The texts that the user has written for this invite's group before being admitted. */
-  readonly earlyMessagesFor: (invite: string) => EarlyMessageStore | undefined;
+  readonly earlyMessagesFor: (invite: string) => EarlyMessageStore;
   /** Passed to each peer that is opened. */
   readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
 }

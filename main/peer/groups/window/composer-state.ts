@@ -11,14 +11,12 @@ import {
   type COMPOSER_REQUESTS,
   REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
-import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { TopicId, TopicView } from '../../../../shared/model.ts';
 import { draftKey } from '../drafts/draft-keys.ts';
 import { ComposerDraft } from '../drafts/composer-draft.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import { inviteGroupId } from '../opening/opening.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 export interface ComposerStateOptions {
@@ -55,47 +53,25 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
-    this.#changeEarly(ref, (early) => [...early, { kind: 'queued', text }]);
-    this.sendQueuedMessages(ref);
-    this.#options.manager.get(ref)?.postGreetings();
-    return null;
-  }
-
-  /** Deletes a queued text. A greeting can't be deleted, since a member may have it already. */
-  deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
-    this.#changeEarly(ref, (early) =>
-      early.filter(({ kind }, i) => i !== index || kind === 'greeting'),
-    );
-    return null;
-  }
-
-  #changeEarly(
-    ref: GroupRef,
-    change: (early: readonly EarlyMessage[]) => readonly EarlyMessage[],
-  ): void {
-    const { store, manager } = this.#options;
-    const group = manager.get(ref);
-    if (group === null) return;
-    const key = earlyKeyOf(group);
-    store.saveEarly(key, change(store.early(key)));
+    const group = this.#options.manager.get(ref);
+    group?.earlyMessages.add(text);
     this.#options.onEarlyChanged();
+    this.sendQueuedMessages(ref);
+    group?.postGreetings();
+    return null;
   }
 
-  /**
-   * Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. The
-   * peer sends the greetings itself.
-   */
+  deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
+    this.#options.manager.get(ref)?.earlyMessages.delete(index);
+    this.#options.onEarlyChanged();
+    return null;
+  }
+
+  /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
   sendQueuedMessages(ref: GroupRef): void {
-    const { store, manager } = this.#options;
-    const group = manager.get(ref);
+    const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'open') return;
-    const key = earlyKeyOf(group);
-    for (const { kind, text } of store.early(key))
-      if (kind === 'queued') void this.sendText({ group: ref, text, replyTo: null });
-    store.saveEarly(
-      key,
-      store.early(key).filter(({ kind }) => kind === 'greeting'),
-    );
+    group.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
   }
 
   /** Persists a draft, even while its group is closing. */
@@ -136,13 +112,9 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   cardFieldsOf(
     group: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
-    const early = group.phase.kind === 'open' ? [] : this.#options.store.early(earlyKeyOf(group));
+    const early = group.phase.kind === 'open' ? [] : group.earlyMessages.read();
     const earlyAuthor = group.opener.attempt?.params.profile.name ?? '';
     return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early, earlyAuthor }) };
-  }
-
-  discardEarly(group: GroupSession): void {
-    this.#options.store.saveEarly(earlyKeyOf(group), []);
   }
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
@@ -174,9 +146,4 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
       store.saveDraftTarget(ref, null, topic);
     }
   }
-}
-
-/** The storage key of early messages: the group id in the invite, so that they survive a refused invite and go out with the next. */
-function earlyKeyOf({ opener, ref }: GroupSession): string {
-  return inviteGroupId(opener.prefill?.invite ?? null) ?? ref;
 }

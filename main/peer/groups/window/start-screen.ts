@@ -116,7 +116,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
     const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'joining') return null;
-    this.#window.composer.discardEarly(group);
+    group.earlyMessages.write([]);
     if (this.#window.selected === ref) this.showForm(group.opener.prefill ?? {});
     await this.#options.manager.drop(group);
     return null;
