@@ -7,19 +7,16 @@ import { MockPushService } from '../../../platform/web-push/testing/mock-push-se
 import type { PeerOptions } from '../../assembly/peer.ts';
 import { namesAt, quit, World } from '../../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../../replica-host/testing/peers.ts';
-import { openLocalStore as openStore } from '../../storage/testing/local-store.ts';
 import { ringsAt, subscriptionOf } from './phones.ts';
 
 export async function startClub() {
   const [world, service] = [await World.create(), await MockPushService.start()];
   const [forwarder, laptop] = [await startForwarder(), world.person(100, 'Ada')];
-  const openLaptop = (given: Partial<PeerOptions> = {}) =>
-    laptop.startAndRead({ openStore, ...given });
+  const openLaptop = (given: Partial<PeerOptions> = {}) => laptop.startAndRead(given);
   const founder = await openLaptop();
   const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 0 }));
   await quit(founder);
   const asPhone = {
-    openStore,
     invite,
     learner: true,
     pushTransport: forwardingTransport(forwarder.url),

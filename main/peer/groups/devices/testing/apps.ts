@@ -17,6 +17,7 @@ import {
   until,
   valueOf,
 } from '../../../replica-host/testing/peers.ts';
+import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
 import type { GroupSession } from '../../group-session.ts';
@@ -67,7 +68,7 @@ export class TestApp {
     let isDead = false;
     const { openPeerHandle } = new SuspendablePeers(async (options, onEvent) => {
       if (isDead) return err({ code: 'DISK', message: 'killed', fatal: true });
-      const all = { inviteStore: NO_INVITES, ...options, ...this.given };
+      const all = { inviteStore: NO_INVITES, openStore: openLocalStore, ...options, ...this.given };
       const opened = await openPeer(all, (event) => (isDead ? undefined : onEvent(event)));
       if (opened.ok) peers.push(opened.value);
       return opened;

@@ -19,7 +19,7 @@ import {
   until,
   valueOf,
 } from '../../../replica-host/testing/peers.ts';
-import { openSqliteLogStore } from '../../../storage/sqlite-log-store.ts';
+import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import { Sealer } from '../../envelope.ts';
 import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
@@ -65,7 +65,13 @@ export class Person {
       fileServers: this.fileServers,
     };
     const { data, name } = this;
-    const { events, peer } = await openTestPeer(this.#id, { data, name, mailbox, ...given });
+    const { events, peer } = await openTestPeer(this.#id, {
+      data,
+      name,
+      mailbox,
+      openStore: openLocalStore,
+      ...given,
+    });
     this.events = events;
     return peer;
   }
@@ -82,7 +88,7 @@ export class Person {
   async keys(): Promise<MailIdentity> {
     const handlers = { persisted: () => undefined, failed: () => undefined };
     const tail = { entries: 1, bytes: 1 };
-    const store = valueOf(await openSqliteLogStore({ folder: this.data, tail, handlers }));
+    const store = valueOf(await openLocalStore({ folder: this.data, tail, handlers }));
     const { privateKey } = must(store.stored.metadata, 'the peer has run');
     await store.close();
     return mailIdentityOf(identityFromPrivateKey(privateKey));
