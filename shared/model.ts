@@ -502,7 +502,7 @@ export type PeerEvent =
       readonly person?: PersonKey;
       readonly host: string;
       readonly port: number;
-      /** Group id, hex. */
+      /** The group's origin (its id before any fork), hex. */
       readonly group: string;
       readonly commit: Seq;
     }

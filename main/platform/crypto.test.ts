@@ -1,4 +1,4 @@
-import { cryptoAcceptance } from '../peer/platform/crypto.acceptance.ts';
+import { describeCryptoContract } from '../peer/platform/crypto.acceptance.ts';
 import { crypto } from './crypto.ts';
 
-cryptoAcceptance(crypto);
+describeCryptoContract(crypto);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { filesAcceptance } from '../peer/platform/files.acceptance.ts';
+import { describeFilesContract } from '../peer/platform/files.acceptance.ts';
 import { files } from './files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-files-'));
@@ -10,7 +10,7 @@ const newFolder = (): string => mkdtempSync(join(root, 'test-'));
 
 afterAll(() => rmSync(root, { recursive: true }));
 
-filesAcceptance(files, newFolder);
+describeFilesContract(files, newFolder);
 
 test.skipIf(process.platform === 'win32')(
   'files and folders are private to their owner',

@@ -1,4 +1,4 @@
-import { runtimeAcceptance } from '../peer/platform/runtime.acceptance.ts';
+import { describeRuntimeContract } from '../peer/platform/runtime.acceptance.ts';
 import { runtime } from './runtime.ts';
 
-runtimeAcceptance(runtime);
+describeRuntimeContract(runtime);

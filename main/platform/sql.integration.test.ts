@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { acceptSql } from '../peer/platform/sql.acceptance.ts';
+import { describeSqlContract } from '../peer/platform/sql.acceptance.ts';
 import { sql } from './sql.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-sql-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-acceptSql(sql, () => mkdtempSync(join(root, 'folder-')));
+describeSqlContract(sql, () => mkdtempSync(join(root, 'folder-')));

@@ -3,10 +3,10 @@ import { createServer } from 'node:http';
 import { getDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocketServer } from 'ws';
-import { webSocketAcceptance } from '../peer/platform/websocket.acceptance.ts';
+import { describeWebSocketContract } from '../peer/platform/websocket.acceptance.ts';
 import { publicAddressesOf, webSockets } from './websocket.ts';
 
-webSocketAcceptance(webSockets, async () => {
+describeWebSocketContract(webSockets, async () => {
   const [http, server] = [createServer(), new WebSocketServer({ noServer: true })];
   let accepted = 0;
   http.on('connection', () => accepted++);

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll } from 'vitest';
-import { acceptWorkers } from '../peer/platform/workers.acceptance.ts';
+import { describeWorkersContract } from '../peer/platform/workers.acceptance.ts';
 import { workers } from './workers.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-workers-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-acceptWorkers(workers, () => mkdtempSync(join(root, 'folder-')));
+describeWorkersContract(workers, () => mkdtempSync(join(root, 'folder-')));

@@ -170,9 +170,9 @@ export const MARK_REQUESTS = {
 /** Direct chats; handled by main/peer/groups/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. */
-  writeTo: inGroup({ who: key }, outcome<null>),
+  openDirectChat: inGroup({ who: key }, outcome<null>),
   /** Answers an invitation to a direct chat. Its sender gets no reply, and only sees whether the user joins. */
-  answerInvitation: ask(
+  answerChatInvitation: ask(
     { chat: line, answer: v.picklist(['accept', 'ignore', 'block']) },
     outcome<null>,
   ),

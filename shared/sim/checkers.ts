@@ -88,7 +88,7 @@ export class Checkers {
   /** Starts the history with the group's first voter set, which needs no votes. */
   begin(entry: Entry): void {
     this.canonical.push(entry);
-    this.#trackList(entry);
+    this.#trackVoterSet(entry);
   }
 
   /** Forks the history at this entry. Messages that were final beyond it become pending again. */
@@ -107,7 +107,7 @@ export class Checkers {
       const submission = this.submissions.get(kept.id);
       if (submission !== undefined) this.#lastFinal.set(kept.author, submission.index);
       this.#trackRemoval(kept.id);
-      if (kept.kind === 'voters') this.#trackList(kept);
+      if (kept.kind === 'voters') this.#trackVoterSet(kept);
     }
     this.begin(entry);
   }
@@ -204,7 +204,7 @@ export class Checkers {
     this.#trackRemoval(entry.id);
     this.#checkStored(host, entry);
     this.canonical.push(entry);
-    if (entry.kind === 'voters') this.#trackList(entry);
+    if (entry.kind === 'voters') this.#trackVoterSet(entry);
   }
 
   #trackRemoval(id: MessageId): void {
@@ -276,7 +276,7 @@ export class Checkers {
   }
 
   /** An id stays bound to its key, unless that peer has rejoined under another id. */
-  #trackList(entry: Entry): void {
+  #trackVoterSet(entry: Entry): void {
     const members = membersOf(entry);
     const stranger = this.#hosts.find(
       ({ liar, self }) =>

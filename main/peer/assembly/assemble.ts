@@ -115,16 +115,16 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const outbox: Outbox = new Outbox({
     isEnding: () => lifecycle.isEnding,
-    added: () => core.schedule(),
+    onQueued: () => core.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
       additions.track(submission);
       access.applyRemovals([{ ...submission, author: identity.publicKey }]);
       core.queue(submission);
     },
-    accepted: (message, correlationId) =>
+    onAccepted: (message, correlationId) =>
       lifecycle.emit({ kind: 'accepted', message, correlationId }),
-    refused: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
+    onRefused: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
   });
   const group: GroupState = new GroupState({
     core,

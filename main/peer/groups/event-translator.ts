@@ -123,7 +123,7 @@ export class EventTranslator {
     const authors = new Set(messages.map(({ author, device }) => device ?? author));
     const status = this.#group.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
-    this.#group.presences.trackAlive(
+    this.#group.presences.trackHeardNow(
       others.map(({ key }) => key).filter((key) => authors.has(key)),
     );
   }
@@ -133,7 +133,7 @@ export class EventTranslator {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#group.lastStatus?.key)
-        this.#group.presences.trackActive(device, sentAt - this.#group.clockOffsetOf(device));
+        this.#group.presences.trackActivityAt(device, sentAt - this.#group.clockOffsetOf(device));
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {

@@ -107,7 +107,7 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   presences.updateOnline([]);
   expect(aliveAt(presences, 'cleo')).toBe(Date.now());
   vi.advanceTimersByTime(day);
-  presences.trackAlive(['ben']);
+  presences.trackHeardNow(['ben']);
   presences.updateOnline([]);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
   expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);

@@ -154,9 +154,9 @@ export class PresenceTracker {
     }
     const heard = [...this.#connected, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
-    this.trackAlive([...this.#online, ...heard]);
+    this.trackHeardNow([...this.#online, ...heard]);
     for (const key of this.#online)
-      if (!heard.includes(key) && !before.has(key)) this.trackActive(key, now);
+      if (!heard.includes(key) && !before.has(key)) this.trackActivityAt(key, now);
     this.#online = heard;
     this.#options.remember(Object.fromEntries(this.#people));
     if (gone.length > 0) this.#options.changed();
@@ -168,8 +168,8 @@ export class PresenceTracker {
     this.updateOnline([]);
   }
 
-  /** Records that these members are active, whatever the evidence. */
-  trackAlive(people: Iterable<PeerKey>): void {
+  /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
+  trackHeardNow(people: Iterable<PeerKey>): void {
     const now = wallNow();
     for (const who of new Set(people)) {
       const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
@@ -178,7 +178,7 @@ export class PresenceTracker {
   }
 
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
-  trackActive(who: PeerKey, at: number): void {
+  trackActivityAt(who: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
     // The end of a connection is recorded anyway.
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
@@ -192,7 +192,7 @@ export class PresenceTracker {
    * sides share read receipts.
    */
   trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
-    if (hasReadMark && this.#options.settings().showReading) this.trackActive(who, at);
+    if (hasReadMark && this.#options.settings().showReading) this.trackActivityAt(who, at);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */

@@ -1,4 +1,4 @@
-/** Selects what a newcomer sees first, however old it is: the description, the pinned messages and the open lists. */
+/** Selects what a new member sees first, however old it is: the description, the pinned messages and the open lists. */
 import type { InfoChange } from '../../../shared/group-info/records.ts';
 import type { Attribution } from '../../../shared/group-info/views.ts';
 import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
@@ -40,7 +40,7 @@ interface LogScope {
 }
 
 interface HighlightScope extends LogScope {
-  /** Whether the welcome tells the newcomer of this device. */
+  /** Whether the welcome tells the new member of this device. */
   readonly isIntroduced: (device: PeerKey) => boolean;
 }
 
@@ -77,7 +77,7 @@ export async function highlightRecords(
         description,
       ),
     );
-  // Without the restriction, the newcomer would be offered changes that the group ignores.
+  // Without the restriction, the new member would be offered changes that the group ignores.
   if (infoRestricted === true) keep(index.lastInfo((one) => one.verb === 'restrict' && one.isOn));
   for (const pin of pins) {
     const message = await index.find(pin.message);
@@ -196,7 +196,7 @@ class RecordIndex {
     return open;
   }
 
-  /** The records that show a message as it is now. Empty if it is deleted, hidden or too large, or if the newcomer would refuse one. */
+  /** The records that show a message as it is now. Empty if it is deleted, hidden or too large, or if the new member would refuse one. */
   async stateOf(message: Message, room: number): Promise<readonly Message[]> {
     const { group, history } = this.#deps;
     // Signature checks take most of the time, so the size is estimated without them.

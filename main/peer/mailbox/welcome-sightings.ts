@@ -1,6 +1,6 @@
 /**
  * Reports to the state machine the welcome letters that members have posted for other devices, so that only one member posts each. A bogus
- * welcome from one member keeps the others from posting theirs until the newcomer repeats its join request.
+ * welcome from one member keeps the others from posting theirs until the joining peer repeats its join request.
  */
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';

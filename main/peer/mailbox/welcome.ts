@@ -43,7 +43,7 @@ export async function composeWelcome(
   { blank, commit, pending: attached }: ReplicaSnapshot,
 ): Promise<Letter | null> {
   const { composer, detached, group, status, store } = deps;
-  // Without the detached records, the newcomer could turn to relays that this peer knows to be replaced.
+  // Without the detached records, the new member could turn to relays that this peer knows to be replaced.
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
@@ -66,7 +66,7 @@ export async function composeWelcome(
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
 }
 
-/** In log order, so that the newcomer judges each record by the rights that its author had then. */
+/** In log order, so that the new member judges each record by the rights that its author had then. */
 async function partialRecords(
   deps: WelcomeDeps,
   scope: Scope,

@@ -35,7 +35,7 @@ import type { Connections, ConnectionsOptions } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import {
   fullMessage,
-  connectionsAcceptance,
+  describeConnectionsContract,
   type RecordedConnectionEvent,
   numbered,
   TestPeer,
@@ -173,7 +173,7 @@ class Cable {
 }
 
 describe('connections over TLS', () => {
-  connectionsAcceptance(createConnections, { isRefused: true });
+  describeConnectionsContract(createConnections, { isRefused: true });
 
   test('report a port that is in use', async () => {
     const first = await listening({ id: 1 });

@@ -193,7 +193,7 @@ export function fullMessage(byte: number): ProtocolMessage {
 }
 
 /** `isRefused`: the transport refuses a dial at once where nothing listens. */
-export function connectionsAcceptance(
+export function describeConnectionsContract(
   create: CreateConnections,
   { isRefused }: { isRefused: boolean },
 ): void {

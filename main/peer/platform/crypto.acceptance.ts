@@ -16,7 +16,7 @@ const ED25519 = {
     '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00',
 };
 
-export function cryptoAcceptance(crypto: Crypto): void {
+export function describeCryptoContract(crypto: Crypto): void {
   describe('hashes', () => hashes(crypto));
   describe('Ed25519', () => signatures(crypto));
   describe('random values', () => randomValues(crypto));

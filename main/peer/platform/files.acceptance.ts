@@ -6,7 +6,10 @@ const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 const MISSING = { code: 'ENOENT' };
 
 /** `newFolder` returns an existing, empty folder for each test. */
-export function filesAcceptance(files: Files, newFolder: () => string | Promise<string>): void {
+export function describeFilesContract(
+  files: Files,
+  newFolder: () => string | Promise<string>,
+): void {
   let folder = '';
   const at = (...names: string[]): string => files.join(folder, ...names);
   const contentOf = async (name: string): Promise<number[]> => [...(await files.read(at(name)))];

@@ -20,7 +20,7 @@ type Secured = Pick<Channel, 'stream' | 'binding'>;
 const PATIENT = { timeout: 20_000 };
 
 /** The transports of `create` must reach each other, and be reachable as soon as `listen` has resolved. */
-export function transportAcceptance(create: () => Transport): void {
+export function describeTransportContract(create: () => Transport): void {
   const transports: Transport[] = [];
   const open = (): Transport => {
     const transport = create();
@@ -45,7 +45,7 @@ export function transportAcceptance(create: () => Transport): void {
     return { host: listening.value.host, port: listening.value.port };
   }
 
-  streamAcceptance(async () => {
+  describeStreamContract(async () => {
     const accepted: Channel[] = [];
     const address = await listen(open(), { accepted: (channel) => accepted.push(channel) });
     const dialled = await open().dial(address);
@@ -74,7 +74,7 @@ export function transportAcceptance(create: () => Transport): void {
   });
 }
 
-export function tunnelAcceptance(openTunnel: OpenTunnel): void {
+export function describeTunnelContract(openTunnel: OpenTunnel): void {
   const carrierTo = (other: () => Tunnel): TunnelCarrier => ({
     write: (bytes, done) => {
       setTimeout(() => {
@@ -90,7 +90,7 @@ export function tunnelAcceptance(openTunnel: OpenTunnel): void {
     closed: nothing,
   });
 
-  streamAcceptance(() => {
+  describeStreamContract(() => {
     const client: Tunnel = openTunnel(carrierTo(() => server));
     const server: Tunnel = openTunnel(carrierTo(() => client));
     return Promise.all([
@@ -114,7 +114,7 @@ export function tunnelAcceptance(openTunnel: OpenTunnel): void {
   });
 }
 
-export function streamAcceptance(connect: () => Promise<readonly [Secured, Secured]>): void {
+export function describeStreamContract(connect: () => Promise<readonly [Secured, Secured]>): void {
   describe('an encrypted stream', () => {
     const opened: Secured[] = [];
     async function pair(): Promise<readonly [Secured, Secured]> {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { Runtime } from './runtime.ts';
 
-export function runtimeAcceptance(runtime: Runtime): void {
+export function describeRuntimeContract(runtime: Runtime): void {
   test('tasks run after the caller has returned: nextTick first, each kind in order', async () => {
     const ran: string[] = [];
     await new Promise<void>((resolve) => {

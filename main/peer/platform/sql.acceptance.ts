@@ -4,7 +4,7 @@ import { must } from '../../../shared/assert.ts';
 import type { LogFile, Sql, SqlDatabase } from './sql.ts';
 
 /** `newFolder` returns an empty folder that exists. */
-export function acceptSql(sql: Sql, newFolder: () => string): void {
+export function describeSqlContract(sql: Sql, newFolder: () => string): void {
   function withRows(db = sql.openTemporary('memory')): SqlDatabase {
     db.exec(
       "CREATE TABLE t (n INTEGER UNIQUE, v ANY) STRICT; INSERT INTO t VALUES (1, 'a'), (2, 'b')",

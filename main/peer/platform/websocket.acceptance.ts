@@ -12,7 +12,7 @@ export interface EchoServer {
   readonly counts: () => { readonly accepted: number; readonly open: number };
 }
 
-export function webSocketAcceptance(
+export function describeWebSocketContract(
   webSockets: WebSockets,
   serve: () => Promise<EchoServer>,
 ): void {

@@ -20,7 +20,7 @@ function repliesUntil<Reply extends { readonly kind: string }>(
 }
 
 /** `newFolder` returns an empty folder that exists. */
-export function acceptWorkers(workers: Workers, newFolder: () => string): void {
+export function describeWorkersContract(workers: Workers, newFolder: () => string): void {
   test('a storage server opens its folder, replies in order, and closes on request', async () => {
     const port = await workers.startStorage(newFolder(), TAIL);
     expect(await repliesUntil(port, 'opened')).toMatchObject([{ stored: { group: null } }]);

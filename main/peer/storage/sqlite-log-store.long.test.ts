@@ -36,7 +36,7 @@ import {
   makeLog,
   messageOf,
   type OpenStore,
-  acceptLogStore,
+  describeLogStoreContract,
   wideTail,
 } from './store.acceptance.ts';
 import { BackgroundCheck } from './integrity-check.ts';
@@ -148,7 +148,7 @@ async function backgroundFinds(folder: string): Promise<PeerError> {
 }
 
 describe('the SQLite store', () => {
-  acceptLogStore(() => opener(newFolder()));
+  describeLogStoreContract(() => opener(newFolder()));
 
   test('a name with a lone surrogate does not corrupt the folder', async () => {
     const folder = newFolder();

@@ -159,7 +159,7 @@ async function reopen(
 }
 
 /** Registers the suite. `fresh` returns an opener for a new folder, once per test. */
-export function acceptLogStore(fresh: () => OpenStore): void {
+export function describeLogStoreContract(fresh: () => OpenStore): void {
   test('a fresh folder holds nothing', async () => {
     const { store } = await drive(fresh());
     expect(store.stored).toEqual({ metadata: null, group: null, durable: null });

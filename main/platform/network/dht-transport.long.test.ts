@@ -7,9 +7,9 @@ import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import type { Transport } from '../../peer/network/transport.ts';
-import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
+import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { createDhtTransport, relayKeys } from './dht-transport.ts';
-import { connectionsAcceptance } from '../../peer/network/connections.acceptance.ts';
+import { describeConnectionsContract } from '../../peer/network/connections.acceptance.ts';
 import { createConnections } from '../../peer/network/connection-manager.ts';
 import { openLocalDht, type LocalDht } from './testing/local-dht.ts';
 
@@ -117,11 +117,11 @@ function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport 
 }
 
 describe('the DHT transport', () => {
-  transportAcceptance(() => announced(createIdentity().privateKey, null));
+  describeTransportContract(() => announced(createIdentity().privateKey, null));
 });
 
 describe('connections through the DHT', () => {
-  connectionsAcceptance(
+  describeConnectionsContract(
     (options) =>
       createConnections(
         options,

@@ -11,7 +11,7 @@ import { ok } from '../../../shared/result.ts';
 import { knockFrame } from '../../peer/network/connection/handshake.ts';
 import { PAGE_CONNECTION_LIMITS, IDLE_TIMEOUT_MS } from '../../peer/network/limits.ts';
 import type { Channel } from '../../peer/network/transport.ts';
-import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
+import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { createLogger } from '../logger.ts';
 import { PageHost } from './page-host.ts';
 import { PageServer } from './page-server.ts';
@@ -78,7 +78,7 @@ function attachGroup(pages: PageHost, fill: number) {
 }
 
 describe('the WebSocket transport', () => {
-  transportAcceptance(() => {
+  describeTransportContract(() => {
     const browser = pageTransport({ host: HOST, port: 1 });
     let server: PageServer | null = null;
     return {

@@ -8,7 +8,7 @@ import type { Channel, Transport } from '../../peer/network/transport.ts';
 import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.ts';
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';
 import { SILENT } from '../../peer/replica-host/testing/peers.ts';
-import { transportAcceptance } from '../../peer/platform/network.acceptance.ts';
+import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { preferAnswering } from './stun-choice.ts';
 import { stunResponseTo } from './testing/stun-response.ts';
 import { answerWebRtc, forkHostProcess, type HostProcess } from './webrtc-host.ts';
@@ -72,7 +72,7 @@ async function listen(transport: Transport) {
 describe.runIf(hasInterface)('WebRTC', () => {
   const connections = host();
   const create = () => new WebRtcTransport(connections, signalling);
-  transportAcceptance(create);
+  describeTransportContract(create);
 
   test('a crash of the process closes its channels, and the next offer starts another', async () => {
     const accepted = await listen(create());

@@ -45,7 +45,7 @@ test('the button on a card writes to that member, or says that their app is too 
   await userEvent.click(
     await screen.findByRole('button', { name: t.direct.write(chiara.name), description }),
   );
-  expect(asked('writeTo')).toMatchObject([{ who: keyOf(2) }]);
+  expect(asked('openDirectChat')).toMatchObject([{ who: keyOf(2) }]);
 });
 
 const CHAT = {
@@ -72,7 +72,7 @@ test('an invitation opens as a chat, with the question in place of the composer'
   within(screen.getByRole('article')).getByText('Can I ride with <b>you</b>?');
   expect(screen.queryByRole('textbox', { name: t.composer.field })).toBeNull();
   await userEvent.click(await button(t.direct.ignore));
-  expect(asked('answerInvitation')).toEqual([{ chat: 'c', answer: 'ignore' }]);
+  expect(asked('answerChatInvitation')).toEqual([{ chat: 'c', answer: 'ignore' }]);
 });
 
 test('an accepted chat has faces, ticks and a composer before it opens, and loses no answer meanwhile', async () => {

@@ -79,16 +79,16 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
 
 /** Stands in place of the composer until the user has answered the invitation. */
 function Question({ chat, group, name: sent }: DirectChatView) {
-  const { answerInvitation } = useActions();
+  const { answerChatInvitation } = useActions();
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
   const [problem, setProblem] = useState<string | null>(null);
   const name = sanitizeLine(sent);
-  const button = (answer: Args<'answerInvitation'>['answer']) => (
+  const button = (answer: Args<'answerChatInvitation'>['answer']) => (
     <button
       type="button"
       className={answer === 'accept' ? 'button button-primary' : 'button'}
       onClick={() =>
-        void answerInvitation({ chat, answer }).then((answered) =>
+        void answerChatInvitation({ chat, answer }).then((answered) =>
           setProblem(answered.ok ? null : answered.error.message),
         )
       }

@@ -15,7 +15,7 @@ export function WriteTo(props: {
   readonly onClose: () => void;
 }) {
   const { name, onClose, status, who } = props;
-  const { unblock, writeTo } = useActions();
+  const { unblock, openDirectChat } = useActions();
   const [refusal, setRefusal] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const noteId = useId();
@@ -24,7 +24,7 @@ export function WriteTo(props: {
       ({ group, person }) => group === app.selected && person === who,
     ),
   );
-  // The renderer cannot tell whether this computer serves a browser member's page. Assume so; the `writeTo` request checks it.
+  // The renderer cannot tell whether this computer serves a browser member's page. Assume so; the `openDirectChat` request checks it.
   const obstacle = directObstacle(status, who, { ...useCapabilities(), servesPage: true });
   if (status.direct !== undefined || obstacle === 'gone') return null;
   // This browser cannot start a direct chat. A chat that the other person has started is in the group list.
@@ -35,7 +35,7 @@ export function WriteTo(props: {
   async function write(): Promise<void> {
     if (isBusy || isTooOld) return;
     setBusy(true);
-    const shown = await writeTo({ who });
+    const shown = await openDirectChat({ who });
     setBusy(false);
     if (shown.ok) onClose();
     else setRefusal(shown.error.message);

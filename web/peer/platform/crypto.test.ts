@@ -1,5 +1,5 @@
 /** Runs the `Crypto` acceptance suite, with its Ed25519 edge cases, on the browser's implementation. */
-import { cryptoAcceptance } from '../../../main/peer/platform/crypto.acceptance.ts';
+import { describeCryptoContract } from '../../../main/peer/platform/crypto.acceptance.ts';
 import { crypto } from './crypto.ts';
 
-cryptoAcceptance(crypto);
+describeCryptoContract(crypto);

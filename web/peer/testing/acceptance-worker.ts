@@ -1,9 +1,9 @@
 /** Runs the platform's acceptance suites in a browser's worker, and posts the result. */
-import { cryptoAcceptance } from '../../../main/peer/platform/crypto.acceptance.ts';
-import { filesAcceptance } from '../../../main/peer/platform/files.acceptance.ts';
-import { runtimeAcceptance } from '../../../main/peer/platform/runtime.acceptance.ts';
-import { acceptSql } from '../../../main/peer/platform/sql.acceptance.ts';
-import { acceptWorkers } from '../../../main/peer/platform/workers.acceptance.ts';
+import { describeCryptoContract } from '../../../main/peer/platform/crypto.acceptance.ts';
+import { describeFilesContract } from '../../../main/peer/platform/files.acceptance.ts';
+import { describeRuntimeContract } from '../../../main/peer/platform/runtime.acceptance.ts';
+import { describeSqlContract } from '../../../main/peer/platform/sql.acceptance.ts';
+import { describeWorkersContract } from '../../../main/peer/platform/workers.acceptance.ts';
 import { crypto } from '../platform/crypto.ts';
 import { files } from '../platform/files.ts';
 import { runtime } from '../platform/runtime.ts';
@@ -22,10 +22,10 @@ function newFolder(): string {
   return folder;
 }
 
-describe('crypto', () => cryptoAcceptance(crypto));
-describe('runtime', () => runtimeAcceptance(runtime));
-describe('files', () => filesAcceptance(files, newFolder));
-describe('sql', () => acceptSql(sql, newFolder));
-describe('workers', () => acceptWorkers(workers, newFolder));
+describe('crypto', () => describeCryptoContract(crypto));
+describe('runtime', () => describeRuntimeContract(runtime));
+describe('files', () => describeFilesContract(files, newFolder));
+describe('sql', () => describeSqlContract(sql, newFolder));
+describe('workers', () => describeWorkersContract(workers, newFolder));
 
 postMessage({ retention, ...(await runTests()) });

@@ -55,7 +55,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
       ada.direct.view()?.invitations.find((one) => one.name === name),
       name,
     );
-    valueOf(await ada.direct.answerInvitation({ chat, answer }));
+    valueOf(await ada.direct.answerChatInvitation({ chat, answer }));
     return chat;
   };
   // The grace of these two ends before that of the others.

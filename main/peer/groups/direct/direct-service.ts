@@ -112,7 +112,7 @@ export class DirectService {
     return this.#isMerging;
   }
 
-  writeTo({ group, who }: Args<'writeTo'>): Promise<Outcome> {
+  openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
       const via = finder.groups.find((one) => one.group.ref === group);
       if (via === undefined) return notReady(t.errors.notOpen);
@@ -126,7 +126,7 @@ export class DirectService {
     });
   }
 
-  answerInvitation({ answer, chat }: Args<'answerInvitation'>): Promise<Outcome> {
+  answerChatInvitation({ answer, chat }: Args<'answerChatInvitation'>): Promise<Outcome> {
     return this.#command(async (finder) => {
       const received = finder.received.find(
         (one) => one.invitation.chat === chat && finder.isUsable(one),

@@ -42,7 +42,7 @@ import type { Logger } from '../../logger.ts';
 import type { OpenGroup } from '../open/open-group.ts';
 
 /** A group's handlers. `open` is null unless the group is open. */
-type AnsweringGroup = GroupHandlers & {
+type GroupRequestHandlers = GroupHandlers & {
   readonly readState: ReadStateHandlers;
   readonly mailbox: MailboxHandlers;
   readonly marks: MarkHandlers;
@@ -51,7 +51,7 @@ type AnsweringGroup = GroupHandlers & {
 
 /** The request handlers. Requests about a group are routed to that group. */
 export interface RequestHandlers {
-  readonly groups: { readonly get: (ref: GroupRef) => AnsweringGroup | null };
+  readonly groups: { readonly get: (ref: GroupRef) => GroupRequestHandlers | null };
   readonly windowSession: Handlers<typeof WINDOW_REQUESTS> & {
     readonly composer: Handlers<typeof COMPOSER_REQUESTS>;
     readonly listings: Handlers<typeof LISTING_REQUESTS>;
@@ -71,15 +71,15 @@ type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 
 /** Each request table with the route to the object that has a method for each of its requests. */
 const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
-  [WINDOW_REQUESTS, to((by) => by.windowSession)],
-  [START_SCREEN_REQUESTS, to((by) => by.windowSession.startScreen)],
-  [NEARBY_REQUESTS, to((by) => by.windowSession.nearby)],
-  [COMPOSER_REQUESTS, to((by) => by.windowSession.composer)],
-  [DEVICE_REQUESTS, to((by) => by.user.devices)],
-  [DIRECT_REQUESTS, to((by) => by.user.direct)],
-  [RECOVERY_REQUESTS, to((by) => by.user.recovery)],
-  [LISTING_REQUESTS, to((by) => by.windowSession.listings)],
-  [SYSTEM_REQUESTS, to((by) => by.system)],
+  [WINDOW_REQUESTS, to((handlers) => handlers.windowSession)],
+  [START_SCREEN_REQUESTS, to((handlers) => handlers.windowSession.startScreen)],
+  [NEARBY_REQUESTS, to((handlers) => handlers.windowSession.nearby)],
+  [COMPOSER_REQUESTS, to((handlers) => handlers.windowSession.composer)],
+  [DEVICE_REQUESTS, to((handlers) => handlers.user.devices)],
+  [DIRECT_REQUESTS, to((handlers) => handlers.user.direct)],
+  [RECOVERY_REQUESTS, to((handlers) => handlers.user.recovery)],
+  [LISTING_REQUESTS, to((handlers) => handlers.windowSession.listings)],
+  [SYSTEM_REQUESTS, to((handlers) => handlers.system)],
   [GROUP_REQUESTS, inGroup(to((group) => group))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
   [MARK_REQUESTS, inGroup(to((group) => group.marks))],
@@ -122,7 +122,7 @@ function to<Owner>(handlerOf: (owner: Owner) => object): Route<Owner> {
     (handlerOf(owner) as Record<RequestName, (args: object) => unknown>)[name](args);
 }
 
-function inGroup(route: Route<AnsweringGroup>): Route<RequestHandlers> {
+function inGroup(route: Route<GroupRequestHandlers>): Route<RequestHandlers> {
   return ({ groups }, name, args) => {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const group = groups.get(ref);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { streamAcceptance } from '../../platform/network.acceptance.ts';
+import { describeStreamContract } from '../../platform/network.acceptance.ts';
 import { HandshakeState } from './handshake.ts';
 import { PIPE_MESSAGE_BYTES_MAX } from './message-pipe.ts';
 import { NOISE_WINDOW_BYTES } from './noise-stream.ts';
@@ -42,7 +42,7 @@ test('the handshake and the transport messages match the published test vector',
 });
 
 describe('Noise over a pipe', () => {
-  streamAcceptance(() => secured());
+  describeStreamContract(() => secured());
 
   test('a paused reader blocks the writer after one window, in messages that a data channel carries', async () => {
     const lengths: number[] = [];

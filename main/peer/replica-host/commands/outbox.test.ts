@@ -9,7 +9,7 @@ import type { SignedSubmission, RecordRequest } from '../../record/record-writer
 const closing: PeerError = { code: 'NOT_READY', message: 'words', fatal: false };
 
 /** Whether the peer is shutting down. The test triggers each flush itself. */
-const running = { isEnding: () => false, added: () => undefined };
+const running = { isEnding: () => false, onQueued: () => undefined };
 
 let own: Outbox;
 /** Submissions and events, in order. */
@@ -20,9 +20,10 @@ beforeEach(() => {
   own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    accepted: ({ author, id, provisionalSeq }, correlationId) =>
+    onAccepted: ({ author, id, provisionalSeq }, correlationId) =>
       told.push(`accepted ${id} of ${author}, ${provisionalSeq}, for ${String(correlationId)}`),
-    refused: ({ code }, correlationId) => told.push(`refused ${code} for ${String(correlationId)}`),
+    onRefused: ({ code }, correlationId) =>
+      told.push(`refused ${code} for ${String(correlationId)}`),
   });
 });
 
@@ -116,8 +117,9 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   const joiner = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    accepted: () => told.push('accepted'),
-    refused: ({ code }, correlationId) => told.push(`refused ${code} for ${String(correlationId)}`),
+    onAccepted: () => told.push('accepted'),
+    onRefused: ({ code }, correlationId) =>
+      told.push(`refused ${code} for ${String(correlationId)}`),
   });
   joiner.enqueue(record('b'), { correlationId: 'b', settle: null });
   told.length = 0;

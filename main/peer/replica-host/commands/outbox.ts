@@ -31,11 +31,11 @@ export interface OutboxHandlers {
   /** True once the peer is leaving or closed. */
   readonly isEnding: () => boolean;
   /** A request was queued, so {@link Outbox.flush} is due. */
-  readonly added: () => void;
+  readonly onQueued: () => void;
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly accepted: (message: PendingMessage, correlationId: unknown) => void;
-  readonly refused: (error: PeerError, correlationId: unknown) => void;
+  readonly onAccepted: (message: PendingMessage, correlationId: unknown) => void;
+  readonly onRefused: (error: PeerError, correlationId: unknown) => void;
 }
 
 export class Outbox {
@@ -43,7 +43,7 @@ export class Outbox {
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
-  #write: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
+  #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #onDrained: (() => void)[] = [];
 
   constructor(handlers: OutboxHandlers) {
@@ -72,7 +72,7 @@ export class Outbox {
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (keepsWallTime(unsigned.type) ? now : this.#clock.next(now));
     this.#queue.push({ record: { ...unsigned, sentAt }, request });
-    this.#handlers.added();
+    this.#handlers.onQueued();
   }
 
   /** Queues a record. Resolves once it is durable, or with the refusal. */
@@ -110,16 +110,16 @@ export class Outbox {
   }
 
   /** Supplies the record signer once the replica runs. Until then, {@link flush} does nothing. */
-  open(write: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
-    this.#write = write;
+  open(sign: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
+    this.#sign = sign;
   }
 
   /** Submits the queued records, signed as one batch. */
   flush(): void {
-    if (this.#write === null || this.#queue.length === 0) return;
+    if (this.#sign === null || this.#queue.length === 0) return;
     const queued = this.#queue;
     this.#queue = [];
-    for (const [i, submission] of this.#write(queued.map(({ record }) => record)).entries()) {
+    for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const request = queued[i]?.request;
       if (request !== undefined) this.#submitted.set(submission.id, request);
       this.#handlers.submit(submission);
@@ -133,7 +133,7 @@ export class Outbox {
     if (request === undefined) return;
     this.#submitted.delete(id);
     const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
-    if (request.isAutomatic !== true) this.#handlers.accepted(pending, request.correlationId);
+    if (request.isAutomatic !== true) this.#handlers.onAccepted(pending, request.correlationId);
     request.settle?.(ok(id));
     this.#notifyIfDrained();
   }
@@ -170,7 +170,7 @@ export class Outbox {
   }
 
   #refuse(request: SendRequest, error: PeerError): void {
-    if (request.settle === null) this.#handlers.refused(error, request.correlationId);
+    if (request.settle === null) this.#handlers.onRefused(error, request.correlationId);
     else request.settle(err(error));
     this.#notifyIfDrained();
   }

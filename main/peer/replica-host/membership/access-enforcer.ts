@@ -155,7 +155,7 @@ export class AccessEnforcer {
   /** Disconnects peers that claimed membership while there was no quorum, if the log has not confirmed it since. */
   disconnectImpostors(): void {
     const { group, members } = this.#deps;
-    const impostors = group.admission?.impostors(monotonicNow()) ?? [];
+    const impostors = group.admission?.takeImpostors(monotonicNow()) ?? [];
     if (impostors.length === 0) return;
     for (const [id, key] of members.connected)
       if (impostors.includes(key)) this.#disconnect(id, WAIT);

@@ -156,7 +156,7 @@ export class AdmissionControl {
   }
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
-  keys(): readonly Uint8Array[] {
+  knockKeys(): readonly Uint8Array[] {
     this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
     const former = this.#group.roots.fork?.former ?? [];
     const codes = this.#codes.map(({ knock }) => knock);
@@ -303,7 +303,7 @@ export class AdmissionControl {
 
   /**
    * Authorises a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
-   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link impostors} later
+   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link takeImpostors} later
    * reports the false claims.
    */
   #authoriseUnconfirmed(
@@ -326,7 +326,7 @@ export class AdmissionControl {
    * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
    * while. Poll it; each peer is returned once. `now` is monotonic.
    */
-  impostors(now: number): readonly PeerKey[] {
+  takeImpostors(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#upToDateSince = null;

@@ -264,7 +264,7 @@ export class GroupState {
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
   knockKeys(): Promise<readonly Uint8Array[]> {
     const admission = this.#admission;
-    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.keys());
+    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.knockKeys());
   }
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */

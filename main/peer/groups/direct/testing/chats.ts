@@ -43,13 +43,17 @@ export async function meet(
   });
 }
 
-export function contactIn(app: TestApp, group: string, name: string): Args<'writeTo'> {
+export function contactIn(app: TestApp, group: string, name: string): Args<'openDirectChat'> {
   const person = personsOf(app.status(group).members).find((one) => one.name === name);
   return { group: app.group(group).ref, who: must(person, name).key };
 }
 
-export function writeTo(app: TestApp, group: string, name: string): Promise<Answer<'writeTo'>> {
-  return app.direct.writeTo(contactIn(app, group, name));
+export function writeTo(
+  app: TestApp,
+  group: string,
+  name: string,
+): Promise<Answer<'openDirectChat'>> {
+  return app.direct.openDirectChat(contactIn(app, group, name));
 }
 
 /** The people whose invitations the user is asked about. */
@@ -59,10 +63,10 @@ export function invitersAt(app: TestApp): readonly string[] {
 
 export function answer(
   app: TestApp,
-  how: Args<'answerInvitation'>['answer'],
-): Promise<Answer<'answerInvitation'>> {
+  how: Args<'answerChatInvitation'>['answer'],
+): Promise<Answer<'answerChatInvitation'>> {
   const { chat } = must(app.direct.view()?.invitations[0], 'an invitation');
-  return app.direct.answerInvitation({ chat, answer: how });
+  return app.direct.answerChatInvitation({ chat, answer: how });
 }
 
 /** Resolves once both have one chat with the other, the same one, with these texts in any order. */
