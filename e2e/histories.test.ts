@@ -95,7 +95,7 @@ test.each<[string, readonly Process[], string]>([
     [told([final(1)], [{ event: 'error', code: 'NOT_READY', message: '', ref: 't1' }])],
     'is final after it was refused',
   ],
-  ['noise', [{ ...told([]), garbage: ['oops'] }], 'no JSON: oops'],
+  ['noise', [{ ...told([]), garbage: ['oops'] }], 'invalid JSON: oops'],
 ])('%s is checked', (_, processes, expected) => {
   expect(faults(...processes).join('\n')).toContain(expected);
 });

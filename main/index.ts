@@ -310,7 +310,7 @@ function openGroups(
       (await manager.get(group)?.open?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>
       notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void windowSession.startScreen.enterAs(link, name),
+    invited: (link, name) => void windowSession.startScreen.joinWithName(link, name),
     changed: () => manager.changed(),
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);

@@ -767,7 +767,7 @@ describe('the details panel', () => {
     expect(await screen.findByText(words)).toBeDefined();
     await userEvent.click(screen.getByRole('button', { name: /^Here with me/ }));
     expect(asked(fake, 'setInviteReach')).toEqual([{ group: 'here', reach: 'here' }]);
-    expect(asked(fake, 'showNearby')).toEqual([{ group: 'here', isOn: true }]);
+    expect(asked(fake, 'advertiseNearby')).toEqual([{ group: 'here', isOn: true }]);
     fake.answers.snapshot = conversation();
     fake.answers.invites = [wide];
     act(() => fake.emit('phase-changed', openPhase()));

@@ -435,7 +435,7 @@ describe('joining', () => {
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-      await windowSession.startScreen.enterAs(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      await windowSession.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(node.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },

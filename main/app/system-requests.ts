@@ -83,7 +83,7 @@ export function createSystemHandlers(
       const path = await askWhereFile(RECOVERY_FILE_NAME);
       return path === null ? ok(false) : saveFile(path, [text]);
     },
-    showExported: () => {
+    showExportInFolder: () => {
       if (saved !== null) shell.showItemInFolder(saved);
       return null;
     },

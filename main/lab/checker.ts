@@ -231,7 +231,7 @@ export class HistoryChecker {
       if (entry !== undefined) this.#onFinal(cursor, entry, fault);
     }
     for (; cursor.garbage < peer.garbage.length; cursor.garbage++) {
-      fault(`said something that is no JSON: ${peer.garbage[cursor.garbage]}`);
+      fault(`printed invalid JSON: ${peer.garbage[cursor.garbage]}`);
     }
     for (const [seq, hash] of cursor.claims) {
       const entry = this.#canonical.get(seq);

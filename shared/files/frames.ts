@@ -66,7 +66,7 @@ export function decodeFileFrame(bytes: Uint8Array): FileFrame | null {
 
 function readPart(r: ByteReader, digest: string, frame: Uint8Array): FileFrame {
   const [piece, from] = [r.u32(), r.u32()];
-  if (r.remaining > PART_BYTES_MAX) r.fail('too much at once');
+  if (r.remaining > PART_BYTES_MAX) r.fail('the part is too large');
   return { kind: 'part', digest, piece, from, bytes: frame.subarray(frame.length - r.remaining) };
 }
 
@@ -81,12 +81,13 @@ function readRest(
     case 'find':
       return { kind, digest };
     case 'have':
-      if (r.remaining > PIECES_BYTES_MAX) r.fail('no file has so many pieces');
+      if (r.remaining > PIECES_BYTES_MAX) r.fail('too many pieces');
       return { kind, digest, pieces: r.bytes(r.remaining) };
     case 'want': {
       const [piece, from, length] = [r.u32(), r.u32(), r.u32()];
-      if (from + length > FILE_CHUNK_BYTES || length > PART_BYTES_MAX) r.fail('too much at once');
-      if (length === 0) r.fail('nothing is asked for');
+      if (from + length > FILE_CHUNK_BYTES || length > PART_BYTES_MAX)
+        r.fail('the part is too large');
+      if (length === 0) r.fail('the requested range is empty');
       return { kind, digest, piece, from, length };
     }
   }

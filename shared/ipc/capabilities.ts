@@ -18,7 +18,7 @@ export interface Capabilities {
   readonly discovers: boolean;
   /** Runs without a window: tray, start at login, always on. */
   readonly runsInBackground: boolean;
-  /** Hands files to other programs: `openFile`, `dragFile`, `showExported`. Every host can `saveFile`. */
+  /** Hands files to other programs: `openFile`, `dragFile`, `showExportInFolder`. Every host can `saveFile`. */
   readonly opensFiles: boolean;
   /** `exportConversation`. */
   readonly exports: boolean;

@@ -199,7 +199,7 @@ export const RECOVERY_REQUESTS = {
   /** Joins the file's groups in the background. With `retires` it retires the user's other devices there. */
   restoreFromFile: ask({ file: recoveryFile, words: line, retires: v.boolean() }, outcome<null>),
   /** Reopens a group that has ended with ID_IN_USE as another device of the user. */
-  adoptCopy: inGroup({}, outcome<null>),
+  reopenAsNewDevice: inGroup({}, outcome<null>),
 };
 
 /** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
@@ -219,7 +219,7 @@ export const DEVICE_REQUESTS = {
   endDeviceLink: ask({}, done),
   /** Gives the user's other devices the groups that this one had before it was linked. */
   shareGroups: ask({}, done),
-  nameDevice: ask({ name: line }, done),
+  renameDevice: ask({ name: line }, done),
   /** Retires other devices of the user in all groups. */
   retireDevices: ask({ ids: listOf(line, 256) }, outcome<null>),
   /** Starts or stops retiring this device: it leaves each group once another device has caught up there. */
@@ -317,7 +317,7 @@ export const GROUP_INFO_REQUESTS = {
   renameSelf: inGroup({ name: line }, outcome<MessageId>),
   pinMessage: inGroup({ message, isOn: v.boolean() }, outcome<MessageId>),
   /** An empty text removes the description. */
-  describeGroup: inGroup({ text }, outcome<MessageId>),
+  setGroupDescription: inGroup({ text }, outcome<MessageId>),
   /** Replaces the user's or the group's picture; null removes it. */
   setPicture: inGroup(
     { of: v.picklist(['self', 'group']), bytes: v.nullable(bytes(PICTURE_BYTES_MAX)) },
@@ -476,9 +476,9 @@ export const START_SCREEN_REQUESTS = {
 /** Groups on the local network; handled by main/peer/groups/window/nearby-requests.ts. */
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
-  showNearby: inGroup({ isOn: v.boolean() }, done),
+  advertiseNearby: inGroup({ isOn: v.boolean() }, done),
   /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
-  askNearby: ask({ id: v.nullable(line), name: line }, done),
+  askToJoinNearby: ask({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
   /** Accepts or rejects a join request. */
@@ -532,7 +532,7 @@ export const SYSTEM_REQUESTS = {
     (): boolean => false,
   ),
   /** Shows the file that was saved last, in its folder. */
-  showExported: ask({}, done),
+  showExportInFolder: ask({}, done),
   saveSettings: ask(settings.entries, done),
   /** Installs the available update, or opens its release page. */
   installUpdate: ask({}, done),

@@ -75,7 +75,7 @@ export function readAttachment(r: ByteReader): Attachment {
   const thumbnail = r.bytes(r.u16());
   if (size > FILE_BYTES_MAX) r.fail('file too large');
   if (media === undefined) r.fail('unknown media');
-  if (!isFileName(name)) r.fail('bad name of a file');
+  if (!isFileName(name)) r.fail('invalid file name');
   if (!isValidThumbnail(thumbnail)) r.fail('bad thumbnail');
   return {
     digest,

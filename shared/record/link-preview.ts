@@ -110,6 +110,6 @@ export function readLinkPreview(r: ByteReader): LinkPreview {
   // Invalid UTF-8 becomes a control character, which validation rejects.
   const site = decodeUtf8(r.bytes(r.u8())) ?? '\0';
   const preview = { address, title, site, picture: r.bytes(r.u16()).slice() };
-  if (!isLinkPreview(preview)) r.fail('bad preview of a link');
+  if (!isLinkPreview(preview)) r.fail('invalid link preview');
   return preview;
 }

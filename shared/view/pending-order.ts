@@ -12,7 +12,7 @@ export type PendingOrder =
 
 export const BY_POSITION: PendingOrder = { kind: 'position' };
 
-/** Members who write by mail share no provisional leader, so positions would differ from screen to screen. */
+/** Backlog order if the group uses the mailbox: disconnected peers each assign their own provisional positions, which disagree. */
 export function pendingOrderOf(status: Pick<PeerStatus, 'key' | 'mailbox'> | null): PendingOrder {
   return status?.mailbox === undefined ? BY_POSITION : { kind: 'backlog', self: status.key };
 }

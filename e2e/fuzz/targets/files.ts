@@ -31,8 +31,7 @@ function checkFrame([bytes = new Uint8Array(0)]: FuzzInput): void {
     Buffer.compare(encodeFileFrame(frame), bytes) === 0,
     `a ${frame.kind} has two encodings`,
   );
-  if (frame.kind === 'have')
-    assertInvariant(frame.pieces.length <= 512, 'no file has so many pieces');
+  if (frame.kind === 'have') assertInvariant(frame.pieces.length <= 512, 'too many pieces');
   if (frame.kind !== 'want') return;
   assertInvariant(
     frame.length > 0 && frame.length <= PART_BYTES_MAX,

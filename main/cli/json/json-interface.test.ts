@@ -111,7 +111,11 @@ test('a text is formatted only on request', async () => {
     machine.handleLine(JSON.stringify({ cmd: 'edit', message, text, format }));
   }
   await machine.idle();
-  const refused = { event: 'error', code: 'BAD_COMMAND', message: '"format" is true or false' };
+  const refused = {
+    event: 'error',
+    code: 'BAD_COMMAND',
+    message: '"format" must be true or false',
+  };
   expect(told).toEqual([
     ...[text, asSpoiler('he')].flatMap((stored) => [
       ['send', { text: stored }, undefined],

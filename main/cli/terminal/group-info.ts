@@ -19,7 +19,7 @@ export const GROUP_INFO_COMMANDS: SlashCommandTable = {
   '/pins': listPins,
   '/pin': pin,
   '/unpin': pin,
-  '/description': (peer, text) => report(peer.info.describeGroup({ text })),
+  '/description': (peer, text) => report(peer.info.setGroupDescription({ text })),
   '/picture': (peer, path) => report(setPictureFrom(peer, 'self', path || null)),
   '/group-picture': (peer, path) => report(setPictureFrom(peer, 'group', path || null)),
   '/restrict-info': (peer, argument) =>

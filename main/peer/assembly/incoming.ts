@@ -98,7 +98,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => core.replica?.pendingMessage(id);
   if (group.signatures?.areIntact(verified, pending) === false) {
-    const what = 'a message that is not as its author has written it';
+    const what = 'a forged or altered message';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
   }

@@ -71,7 +71,7 @@ export class ReadyDispatcher {
     }
     members.expectVoters();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
-    forkOffers.consider();
+    forkOffers.emitIfDue();
     if (committed.length > 0 && !lifecycle.isOver) onFinal?.(committed);
     status.flush(changed);
   }
@@ -192,7 +192,9 @@ export class ReadyDispatcher {
         return;
       case 'join-refused':
         if (!group.isBound)
-          lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
+          lifecycle.fail(
+            fatalError(event.code, 'the leader refused to add this peer to the voter set'),
+          );
         return;
       case 'diverged': {
         const who = event.stopped ? 'This peer has stopped' : `Peer ${event.peer} is left out`;

@@ -79,7 +79,7 @@ test('without a quorum, pins, description and pictures apply at once, and surviv
   ];
   for (const message of [kept, deleted]) valueOf(await info.pinMessage({ message, isOn: true }));
   valueOf(await messages.deleteMessage({ message: deleted }));
-  valueOf(await info.describeGroup({ text: ' Hut 4\r\nCode 1234 ' }));
+  valueOf(await info.setGroupDescription({ text: ' Hut 4\r\nCode 1234 ' }));
   valueOf(await info.setPicture({ of: 'self', bytes: photoOf(9, 9) }));
   const expected = {
     pins: [{ message: kept, by: ada.peer.status().key }],
@@ -129,11 +129,11 @@ test('commands are refused with their cause', async () => {
   expect(await info.pinMessage({ message: others[0]!, isOn: true })).toMatchObject(
     refusal(/hidden/),
   );
-  valueOf(await info.describeGroup({ text: '🛖'.repeat(DESCRIPTION_LENGTH_MAX) }));
-  expect(await info.describeGroup({ text: 'x'.repeat(DESCRIPTION_LENGTH_MAX + 1) })).toMatchObject(
-    refusal(/at most 1000/),
-  );
-  expect(await info.describeGroup({ text: 'a\u001b[2J' })).toMatchObject(
+  valueOf(await info.setGroupDescription({ text: '🛖'.repeat(DESCRIPTION_LENGTH_MAX) }));
+  expect(
+    await info.setGroupDescription({ text: 'x'.repeat(DESCRIPTION_LENGTH_MAX + 1) }),
+  ).toMatchObject(refusal(/at most 1000/));
+  expect(await info.setGroupDescription({ text: 'a\u001b[2J' })).toMatchObject(
     refusal(/control characters/),
   );
   for (const bytes of [photoOf(1_025, 1), Buffer.from('<svg/>'), new Uint8Array(0)])

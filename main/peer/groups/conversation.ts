@@ -137,7 +137,7 @@ export class Conversation {
     const read: ViewOptions['read'] = async (from) => ({
       ...(await options.read(from)),
       arrivals: this.#arrivalContext,
-      readTo: this.unread.newAfter,
+      readTo: this.unread.unreadAfterSeq,
     });
     this.#view = views.open({ folder, group, wasTruncated, self, read, onChange, onFailed });
   }
@@ -163,12 +163,12 @@ export class Conversation {
 
   /** Handles entries that have just become final, in log order. */
   addFinal(entries: readonly Entry[]): void {
-    const { newAfter } = this.unread;
+    const { unreadAfterSeq } = this.unread;
     for (const entry of entries) {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
       if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
-      else if (entry.seq > newAfter)
+      else if (entry.seq > unreadAfterSeq)
         this.#report(
           this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
         );
@@ -378,7 +378,7 @@ export class Conversation {
     if (shown === null) this.#topic = null;
     const update =
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
-    const marks = { missedTo: this.#missedTo, readTo: this.unread.newAfter };
+    const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
     this.#options.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of listNotices) this.#options.onListNotice(notice);
     this.unread.recountSoon();

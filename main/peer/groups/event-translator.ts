@@ -108,14 +108,14 @@ export class EventTranslator {
   }
 
   /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
-  #trackOrdered(held: Parameters<PresenceTracker['trackHeld']>[1]): void {
+  #trackOrdered(held: Parameters<PresenceTracker['trackStoredBy']>[1]): void {
     // The last reported status may still name the previous leader.
     const status = this.#group.phase.kind === 'open' ? this.#group.peer?.status() : undefined;
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (held.seq !== undefined && !status.established) return;
     const leader = memberWithId(status, status.leader);
-    if (leader) this.#group.presences.trackHeld(leader.key, held);
+    if (leader) this.#group.presences.trackStoredBy(leader.key, held);
   }
 
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */

@@ -126,7 +126,7 @@ test('what a leader has committed stays known if it goes before its next heartbe
     show: () => undefined,
     changed: () => undefined,
   });
-  presences.trackHeld('ben', { seq: 7 });
+  presences.trackStoredBy('ben', { seq: 7 });
   presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
 });

@@ -196,7 +196,10 @@ export class PresenceTracker {
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  trackHeld(who: PeerKey, held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq }): void {
+  trackStoredBy(
+    who: PeerKey,
+    held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq },
+  ): void {
     const { ids = [], seq = 0 } = held;
     const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));

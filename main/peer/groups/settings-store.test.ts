@@ -96,7 +96,7 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
 test('a page that is reloaded a second after a read mark keeps it', () => {
   vi.useFakeTimers();
   const groups = openSettingsStore(root, log);
-  groups.writePromptly();
+  groups.shortenWriteDelay();
   groups.rememberGroup(record('a', 1));
   groups.updateGroupLater('a', { readTo: 7 });
   vi.advanceTimersByTime(1_000);

@@ -155,7 +155,7 @@ export class SettingsStore {
   }
 
   /** Shortens the delay of {@link updateGroupLater}, for a host that routinely ends without a flush, as a reloaded page does. */
-  writePromptly(): void {
+  shortenWriteDelay(): void {
     this.#lazyWriteDelayMs = WRITE_DELAY_MS;
   }
 

@@ -32,7 +32,7 @@ export class SuspendablePeers {
   readonly openPeerHandle: PeerOpener<PeerHandle> = async (options, onEvent) => {
     let peer: SuspendablePeer | null = null;
     const emit = (event: PeerEvent): void => {
-      if (peer === null || !peer.hides(event)) onEvent(event);
+      if (peer === null || !peer.suppressesEvent(event)) onEvent(event);
     };
     const opened = await this.#open(options, emit);
     if (!opened.ok) return opened;
@@ -95,7 +95,7 @@ class SuspendablePeer implements PeerHandle {
   }
 
   /** The group stays open, so the old instance's `closed` and the new one's `ready` are suppressed. */
-  hides({ kind }: PeerEvent): boolean {
+  suppressesEvent({ kind }: PeerEvent): boolean {
     return this.#suspension !== null && (kind === 'closed' || kind === 'ready');
   }
 

@@ -102,7 +102,7 @@ export function newUpload(parts: readonly string[] = []): UploadState {
   return { parts: [...parts], served: {}, sentTo: [], silent: [], checkedAt: 0, servedWant: 0 };
 }
 
-export function deviceIn({ devices }: BlobState, key: string): v.InferOutput<typeof device> {
+export function deviceStateIn({ devices }: BlobState, key: string): v.InferOutput<typeof device> {
   return (devices[key] ??= {
     isAble: null,
     has: [],

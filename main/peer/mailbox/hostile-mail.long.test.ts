@@ -152,7 +152,7 @@ async function adaAndEve() {
 }
 
 /** A hash chain that belongs to no log. */
-function runOf(after: number, messages: readonly Message[]) {
+function entryRunOf(after: number, messages: readonly Message[]) {
   const [epoch, prevHash] = [{ number: 1, leader: 2 }, new Uint8Array(32)];
   let hash: Uint8Array = prevHash;
   const entries = messages.map((message, i): Entry => {
@@ -174,7 +174,7 @@ const filesWith = (folder: string, text: string) =>
 test('entries without a checkpoint don’t make a peer decline later ones', async () => {
   const { author, letters, peer, write } = await adaAndEve();
   const hello = say(author, 'hello');
-  write({ run: runOf(2 ** 40, []), messages: [hello] });
+  write({ run: entryRunOf(2 ** 40, []), messages: [hello] });
   await finalAt(peer, hello.id);
   const { receipt } = must((await letters()).at(-1), 'a letter');
   expect(receipt.seen).toBe(receipt.commit);
@@ -183,7 +183,7 @@ test('entries without a checkpoint don’t make a peer decline later ones', asyn
 test('entries without a checkpoint don’t keep the true ones from being posted', async () => {
   const { author, letters, peer, write } = await adaAndEve();
   const hello = say(author, 'hello');
-  write({ run: runOf(peer.status().commit, Array(50).fill(hello)) });
+  write({ run: entryRunOf(peer.status().commit, Array(50).fill(hello)) });
   await finalAt(peer, hello.id);
   await finalAt(peer, peer.messages.sendText({ text: 'at eight' }));
   await letters((letter) => hasText(letter, 'at eight'));

@@ -180,7 +180,7 @@ export class LetterComposer {
   }
 
   /** Consecutive committed entries with their predecessor's hash. Null if there are none, or the store is closed. */
-  async runOf(entries: readonly Entry[]): Promise<EntryRun | null> {
+  async entryRunOf(entries: readonly Entry[]): Promise<EntryRun | null> {
     const { group, store } = this.#deps;
     const [first] = entries;
     if (first === undefined || group.current === null) return null;
@@ -197,7 +197,7 @@ export class LetterComposer {
 
   /** Adds consecutive committed entries, and a checkpoint for the last one. */
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
-    const [run, last] = [await this.runOf(entries), entries.at(-1)];
+    const [run, last] = [await this.entryRunOf(entries), entries.at(-1)];
     if (run === null || last === undefined) return letter;
     const own = this.checkpointsAt(letter.group, last).filter(
       ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),

@@ -36,7 +36,7 @@ const PRIORITIES: Readonly<Record<MailTask, PostPriority>> = {
 };
 
 export interface MailPosterDeps {
-  readonly blobs: Pick<BlobService, 'addSection' | 'hasNews' | 'onPosted'>;
+  readonly blobs: Pick<BlobService, 'addSection' | 'isSectionDue' | 'onPosted'>;
   readonly composer: LetterComposer;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
@@ -176,7 +176,7 @@ export class MailPoster {
     const relays = state.machine.relays.map(viewOf);
     const job = await composer.decide(snapshot, {
       ringDuty,
-      hasBlobNews: this.#deps.blobs.hasNews,
+      hasBlobNews: this.#deps.blobs.isSectionDue,
       isFlushing: this.#flushes > 0,
       relays,
     });

@@ -128,7 +128,7 @@ export class MailReader {
   }
 
   /**
-   * A single record that is not as its author wrote it invalidates the whole letter, as it would end a connection. Also buffers the
+   * A single forged or altered record invalidates the whole letter, as it would end a connection. Also buffers the
    * letter's entries, which must form a hash chain.
    */
   #isIntact(letter: Letter): boolean {

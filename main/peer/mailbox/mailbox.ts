@@ -119,9 +119,9 @@ export class Mailbox {
     return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
   }
 
-  /** See `BlobService.reachesAll`. */
+  /** See `BlobService.reachesAllDevices`. */
   async carriesFile(message: MessageId): Promise<boolean> {
-    return (await this.#service?.blobs.reachesAll(message)) === true;
+    return (await this.#service?.blobs.reachesAllDevices(message)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */

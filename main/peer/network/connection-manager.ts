@@ -370,7 +370,7 @@ class ConnectionManager implements Connections {
       this.#outbound.isConnectedWithoutRelay(hello.id) &&
       sameProcess(link.peer, hello);
     if (connection.side === 'dialler' && isUp) {
-      return { code: 'DUPLICATE', message: 'this pair is linked already' };
+      return { code: 'DUPLICATE', message: 'these peers are already connected' };
     }
     return this.#group === null && hello.group === null ? JOINING_REFUSAL : null;
   }
@@ -433,7 +433,7 @@ class ConnectionManager implements Connections {
           return;
         }
         if (this.#established.get(twin.peer.id) === twin)
-          this.#replace(twin, 'its key has restarted');
+          this.#replace(twin, 'the peer with this key has restarted');
         continue;
       }
       if (refusal !== null) {
@@ -460,7 +460,7 @@ class ConnectionManager implements Connections {
         return;
       }
       if (this.#established.get(peer.id) === older)
-        this.#replace(older, 'a new link took its place');
+        this.#replace(older, 'replaced by a new connection');
     }
   }
 
@@ -532,7 +532,7 @@ class ConnectionManager implements Connections {
 
   #establish(connection: Connection, peer: ConnectedPeer): void {
     const older = this.#established.get(peer.id);
-    if (older !== undefined) this.#replace(older, 'the other side chose another link');
+    if (older !== undefined) this.#replace(older, 'the other side chose another connection');
     this.#outbound.linked(peer.id, connection);
     connection.open();
     this.#established.set(peer.id, {
@@ -639,7 +639,7 @@ function clash(
     return { code: 'ID_CLASH', message: `somebody else has id ${id}` };
   }
   if (there.nonce === newcomer.nonce) {
-    return { code: 'DUPLICATE', message: 'this pair is linked already' };
+    return { code: 'DUPLICATE', message: 'these peers are already connected' };
   }
   const message = `another process runs peer ${id}`;
   return { code: 'ID_IN_USE', message };

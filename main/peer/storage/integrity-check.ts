@@ -53,7 +53,7 @@ export function checkState(db: SqlDatabase): string | null {
     state.seal === null
       ? isUntouched(state)
       : bytesEqual(state.seal, stateChecksumOf(state, counts));
-  if (!holds) return 'the state does not hold';
+  if (!holds) return 'the state fails its checksum';
   const { first, last } = db
     .prepare('SELECT (SELECT min(seq) FROM log) AS first, (SELECT max(seq) FROM log) AS last')
     .get() as EndRow;
@@ -92,9 +92,9 @@ function checkPending(db: SqlDatabase): string | null {
   const rows = db.prepare('SELECT ord, crc FROM pending').raw().all() as [number, number][];
   for (const [i, message] of loadPending(db).entries()) {
     const [ord, crc] = rows[i] ?? [0, 0];
-    if (i > 0 && ord <= (rows[i - 1]?.[0] ?? 0)) return `waiting message ${i + 1} is out of order`;
+    if (i > 0 && ord <= (rows[i - 1]?.[0] ?? 0)) return `pending message ${i + 1} is out of order`;
     if (crc !== crcOfMessage(message)) {
-      return `waiting message ${i + 1} does not hold`;
+      return `pending message ${i + 1} fails its checksum`;
     }
   }
   return null;
@@ -104,7 +104,7 @@ function checkKnown(db: SqlDatabase): string | null {
   const crcs = db.prepare('SELECT crc FROM known ORDER BY key').pluck().all();
   for (const [i, peer] of loadKnown(db).entries()) {
     if (crcs[i] !== crcOfKnown(peer)) {
-      return `what is known of peer ${peer.member.id} does not hold`;
+      return `the row of known peer ${peer.member.id} fails its checksum`;
     }
   }
   return null;

@@ -295,7 +295,7 @@ describe('corruption', () => {
     bytes[at] = 2;
     writeFileSync(file, bytes);
     const opened = LogDatabase.open(folder);
-    expect(opened.ok ? '' : opened.error.message).toContain('waiting message 2 is out of order');
+    expect(opened.ok ? '' : opened.error.message).toContain('pending message 2 is out of order');
   });
 
   test('a file that is not a database', async () => {

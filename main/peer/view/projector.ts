@@ -130,7 +130,7 @@ export class Projector {
       const entries = unpackEntries(packed);
       const taken = view.applyEntries(entries, seen, decided);
       if (taken === 'foreign') {
-        this.#rebuild('it is of another history');
+        this.#rebuild('it was built from another history');
         return;
       }
       const due = this.#deletions.about(entries, decided);

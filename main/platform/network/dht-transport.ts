@@ -101,7 +101,7 @@ class DhtTransport {
   }
 
   #accept(stream: Stream, owner: TransportOwner): void {
-    const from = must(stream.rawStream, 'an open stream leads somewhere');
+    const from = must(stream.rawStream, 'an open stream has a remote end');
     const slot = owner.enter(from.remoteHost, () => stream.destroy());
     if (slot === null) {
       stream.destroy();
@@ -117,7 +117,7 @@ class DhtTransport {
    * keeps relaying.
    */
   async dial(to: Address, linked: readonly Address[]): Promise<Result<Channel, DialFailure>> {
-    const key = must(dhtKeyOf(to), 'this carrier dials keys');
+    const key = must(dhtKeyOf(to), 'this transport dials by public key');
     const relays = linked.flatMap((address) => {
       const relay = dhtKeyOf(address);
       return relay === null || relay === key ? [] : [Buffer.from(relay, 'hex')];

@@ -43,7 +43,7 @@ export function writesIn(journal: Buffer, key: number): Result<readonly Uint8Arr
     at += RECORD_HEAD_BYTES + next.length;
   }
   const goesOn = journal.includes(mark, at + 1);
-  return goesOn ? err(`record ${writes.length + 1} of the journal does not hold`) : ok(writes);
+  return goesOn ? err(`record ${writes.length + 1} of the journal is corrupt`) : ok(writes);
 }
 
 /** The packed operations of the record at this offset; null unless a valid record with this key starts there. */

@@ -57,7 +57,7 @@ function damageIn(fd: number, size: number): string | null {
     // The header is written once, and synced before the first frame.
     const torn = size <= HEADER_BYTES + FRAME_HEADER_BYTES;
     const empty = new Uint8Array(header.buffer).every((byte) => byte === 0);
-    return torn || empty ? null : 'the header of the write-ahead log does not hold';
+    return torn || empty ? null : 'the header of the write-ahead log is corrupt';
   }
   const frameBytes = FRAME_HEADER_BYTES + pageBytes;
   const frames = Math.floor((size - HEADER_BYTES) / frameBytes);
@@ -73,7 +73,7 @@ function damageIn(fd: number, size: number): string | null {
       if (bad === null && current && follows(chain, bytes, { at, pageBytes })) continue;
       bad ??= first + i;
       if (!current) continue;
-      if (committed) return `frame ${bad + 1} of the write-ahead log does not hold`;
+      if (committed) return `frame ${bad + 1} of the write-ahead log is corrupt`;
       committed = bytes.getUint32(at + 4) !== 0;
     }
   }

@@ -44,7 +44,7 @@ let answerer: Answerer | null = null;
 const signalling: Signalling = {
   canOffer: true,
   demand: 0,
-  answerWith: (given) => void (answerer = given),
+  setAnswerer: (given) => void (answerer = given),
   async exchange({ describe: offer }) {
     // Without the offer's candidates, DTLS cannot begin before the offering libdatachannel has stored the answer.
     const sdp =

@@ -28,7 +28,7 @@ export function ArchiveList(props: {
 }) {
   const { destination, messages, onGo, search } = props;
   const list = useRef<HTMLDivElement>(null);
-  // After a slide, the anchor's line returns to `offset` pixels below the top.
+  // Scroll anchoring: when the rendered range changes, message `index` stays `offset` pixels below the viewport's top.
   const [slid, setSlid] = useState<{ of: Destination; index: number; offset: number } | null>(null);
   const anchor = slid?.of === destination ? slid : null;
   const startFor = (index: number): number =>

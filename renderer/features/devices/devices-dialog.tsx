@@ -140,13 +140,13 @@ function DeviceRow(props: { readonly device: DeviceView; readonly onRetire: () =
 }
 
 function RenameRow(props: { readonly name: string; readonly onDone: () => void }) {
-  const { nameDevice } = useActions();
+  const { renameDevice } = useActions();
   const [name, setName] = useState(props.name);
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => field?.select(), [field]);
   const save = (event: FormEvent): void => {
     event.preventDefault();
-    void nameDevice({ name }).then(props.onDone);
+    void renameDevice({ name }).then(props.onDone);
   };
   return (
     <li>

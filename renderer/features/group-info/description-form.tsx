@@ -33,7 +33,7 @@ export function DescriptionForm(props: {
   readonly onChange: (text: string | undefined) => void;
 }) {
   const { onChange, saved, text } = props;
-  const { describeGroup } = useActions();
+  const { setGroupDescription } = useActions();
   const [error, setError] = useState<string | null>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
@@ -44,7 +44,7 @@ export function DescriptionForm(props: {
   }, []);
 
   async function save(): Promise<void> {
-    const sent = text.trim() === saved ? null : await describeGroup({ text });
+    const sent = text.trim() === saved ? null : await setGroupDescription({ text });
     if (sent?.ok === false) setError(sent.error.message);
     else onChange(undefined);
   }

@@ -20,7 +20,7 @@ type State =
 
 export function ExportDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
-  const { exportConversation, showExported } = useActions();
+  const { exportConversation, showExportInFolder } = useActions();
   const [form, setForm] = useState<ExportFormat>('page');
   const [state, setState] = useState<State>({ kind: 'asking' });
   const mounted = useMounted();
@@ -63,7 +63,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
       {state.kind === 'failed' && <FieldError message={state.message} />}
       <div className="dialog-actions">
         {state.kind === 'saved' ? (
-          <button type="button" className="button" onClick={() => void showExported()}>
+          <button type="button" className="button" onClick={() => void showExportInFolder()}>
             {t.export.showInFolder}
           </button>
         ) : (

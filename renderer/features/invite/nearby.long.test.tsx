@@ -37,12 +37,12 @@ test('the start card lists nearby groups, and requests to join with the typed na
   const name = await screen.findByRole('textbox', { name: 'Your name' });
   await userEvent.clear(name);
   await press('Ask to join');
-  expect(asked(fake, 'askNearby')).toEqual([]);
+  expect(asked(fake, 'askToJoinNearby')).toEqual([]);
   expect(document.activeElement).toBe(name);
   await screen.findByText(/^Enter your name first/);
   await userEvent.type(name, 'Cleo');
   await press('Ask to join');
-  expect(asked(fake, 'askNearby')).toEqual([{ id: 'a1', name: 'Cleo' }]);
+  expect(asked(fake, 'askToJoinNearby')).toEqual([{ id: 'a1', name: 'Cleo' }]);
 });
 
 test.each([
@@ -56,7 +56,7 @@ test.each([
     const name = await screen.findByRole('textbox', { name: 'Your name' });
     await userEvent.clear(name);
     await userEvent.type(name, 'Cleo{Enter}');
-    expect(asked(fake, 'askNearby')).toEqual(requests);
+    expect(asked(fake, 'askToJoinNearby')).toEqual(requests);
   },
 );
 

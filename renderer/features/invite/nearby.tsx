@@ -20,10 +20,10 @@ export function NearbyGroups(props: {
   readonly takesEnter?: boolean;
 }) {
   const name = props.name.trim();
-  const { askNearby, searchNearby } = useActions();
+  const { askToJoinNearby, searchNearby } = useActions();
   const { asked, groups, search } = useChat((state) => state.app.nearby);
   if (asked !== null)
-    return <Asked asked={asked} onEnd={() => void askNearby({ id: null, name })} />;
+    return <Asked asked={asked} onEnd={() => void askToJoinNearby({ id: null, name })} />;
   if (groups.length === 0) {
     if (search === null) return null;
     if (search === 'running') {
@@ -57,7 +57,7 @@ export function NearbyGroups(props: {
               type={isDefault ? 'submit' : 'button'}
               className={isDefault ? 'button button-primary' : 'button'}
               onClick={() => {
-                if (name !== '') void askNearby({ id: group.id, name });
+                if (name !== '') void askToJoinNearby({ id: group.id, name });
                 else
                   props.onRefuse({ field: 'name', code: 'INVALID', message: t.nearby.nameFirst });
               }}
@@ -101,7 +101,7 @@ function Asked(props: {
 
 /** Makes the selected group discoverable on the LAN for a limited time, so that others can request to join. */
 export function DiscoverableToggle() {
-  const { showNearby } = useActions();
+  const { advertiseNearby } = useActions();
   const { nearby, selected, settings } = useChat((state) => state.app);
   const title = useChat(groupTitle);
   const isShown = nearby.visible.some(({ group }) => group === selected);
@@ -111,7 +111,7 @@ export function DiscoverableToggle() {
       hint={settings.nearby ? t.nearby.visibleHint(title) : t.nearby.visibleOff}
       checked={isShown}
       disabled={!settings.nearby}
-      onChange={(isOn) => void showNearby({ isOn })}
+      onChange={(isOn) => void advertiseNearby({ isOn })}
     />
   );
 }

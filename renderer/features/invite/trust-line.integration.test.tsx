@@ -53,7 +53,7 @@ describe.each([
     await press(OFFER);
     await userEvent.keyboard('Hi');
     await press(t.common.save);
-    expect(fake.requests.filter(({ name }) => name === 'describeGroup')).toMatchObject([
+    expect(fake.requests.filter(({ name }) => name === 'setGroupDescription')).toMatchObject([
       { args: { text: 'Hi' } },
     ]);
     const description = { text: 'Hi', ...made };

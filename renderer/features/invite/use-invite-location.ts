@@ -9,7 +9,7 @@ import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts
 
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: PeerProfile) {
-  const { chooseRelays, setInviteReach, showNearby } = useActions();
+  const { chooseRelays, setInviteReach, advertiseNearby } = useActions();
   const known = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
@@ -23,7 +23,7 @@ export function useInviteLocation(self: PeerProfile) {
     setProblem('');
     setBusy(true);
     const placed = await setInviteReach({ reach: where });
-    if (placed.ok && where === 'here') await showNearby({ isOn: true });
+    if (placed.ok && where === 'here') await advertiseNearby({ isOn: true });
     if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ own: null }));
     setBusy(false);

@@ -5,7 +5,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions } from '../../store/store-context.tsx';
 
 export function CopiedFolderOffer() {
-  const { adoptCopy } = useActions();
+  const { reopenAsNewDevice } = useActions();
   const { host } = useCapabilities();
   const [problem, setProblem] = useState<string | null>(null);
   if (host !== 'desktop') return null;
@@ -16,7 +16,9 @@ export function CopiedFolderOffer() {
         type="button"
         className="button"
         onClick={() =>
-          void adoptCopy().then((answer) => setProblem(answer.ok ? null : answer.error.message))
+          void reopenAsNewDevice().then((answer) =>
+            setProblem(answer.ok ? null : answer.error.message),
+          )
         }
       >
         {t.recovery.copy.use}

@@ -97,7 +97,7 @@ export class BrowserHost {
   ) {
     this.#post = post;
     const store = openSettingsStore('/data', this.#log);
-    store.writePromptly();
+    store.shortenWriteDelay();
     this.#store = store;
     storage.tree.onUnsaved = () =>
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
@@ -350,7 +350,7 @@ export class BrowserHost {
   async #showFirst({ acceptedAs, invite, tapped }: PageFacts, retention: Retention): Promise<void> {
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
-      return this.#session.startScreen.enterAs(invite, acceptedAs);
+      return this.#session.startScreen.joinWithName(invite, acceptedAs);
     if (invite !== null) return this.#session.startScreen.showInvite(invite);
     const groups = this.#store.groups();
     const known = groups.find(({ group, ref }) => tapped === ref || tapped === group) ?? groups[0];

@@ -16,7 +16,7 @@ export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
     ),
     description: blockingCommand(
       v.object({ text: v.string('is a text') }, MISSING),
-      (fields, { peer, correlationId }) => peer.info.describeGroup(fields, correlationId),
+      (fields, { peer, correlationId }) => peer.info.setGroupDescription(fields, correlationId),
     ),
     picture: pictureCommand('self'),
     'group-picture': pictureCommand('group'),
@@ -28,7 +28,7 @@ export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
 
 function pictureCommand(of: 'self' | 'group'): JsonCommand {
   return blockingCommand(
-    v.object({ file: v.nullable(v.string('is a path, or null')) }, MISSING),
+    v.object({ file: v.nullable(v.string('must be a path or null')) }, MISSING),
     ({ file }, { peer, correlationId }) => setPictureFrom(peer, of, file, correlationId),
   );
 }

@@ -14,7 +14,7 @@ export interface DeviceListSource {
 /** This device, then the others by age. A retired one stays listed while it is still a member somewhere. */
 export function listDevices(source: DeviceListSource): readonly DeviceView[] {
   const { all, now, retired, state } = source;
-  const awaited = all.flatMap((membership) => awaitedIn(membership, now));
+  const awaited = all.flatMap((membership) => invitedDevicesIn(membership, now));
   const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
   const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
   const ancestors = all.flatMap(ancestorsIn);
@@ -46,7 +46,10 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
 }
 
 /** The devices that this device has invited to the group, and that are not members yet. */
-export function awaitedIn({ own, peer, state }: Membership, now: number): readonly DeviceId[] {
+export function invitedDevicesIn(
+  { own, peer, state }: Membership,
+  now: number,
+): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
   const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
   const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));

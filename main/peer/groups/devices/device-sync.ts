@@ -106,7 +106,7 @@ export class DeviceSync {
     await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
-    await retirement.enforce(memberships.withEveryDevice());
+    await retirement.enforce(memberships.allIncludingUnshared());
     await offered.advance(memberships.all());
     await this.#servePhones();
     await offers.revokeUnneeded(memberships.all());

@@ -8,7 +8,7 @@ import { isCurrentMember, isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { rankedForDelivery, personCountOf } from '../user/open-group-snapshot.ts';
-import { awaitedIn } from './device-list.ts';
+import { invitedDevicesIn } from './device-list.ts';
 import {
   type DeviceNote,
   type DeviceProfile,
@@ -16,7 +16,12 @@ import {
   notesWithOffers,
 } from './device-note.ts';
 import type { DeviceStore } from './device-store.ts';
-import { hasMoved, type Membership, type Memberships, obstacleTo } from './memberships.ts';
+import {
+  hasLeftAllGroups,
+  type Membership,
+  type Memberships,
+  joinObstacleFor,
+} from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
@@ -42,7 +47,7 @@ export class GroupOffers {
   async make(device: DeviceProfile, groups: readonly Membership[]): Promise<readonly GroupOffer[]> {
     const offers = await Promise.all(
       groups
-        .filter((membership) => obstacleTo(device, membership) === null)
+        .filter((membership) => joinObstacleFor(device, membership) === null)
         .map(async (membership): Promise<GroupOffer[]> => {
           const { peer, stored, state, status } = membership;
           const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
@@ -73,7 +78,7 @@ export class GroupOffers {
         (membership) =>
           (isMoving || isInviter(membership, device.id)) &&
           !membership.own.some((member) => member.device === device.id) &&
-          !awaitedIn(membership, wallNow()).includes(device.id),
+          !invitedDevicesIn(membership, wallNow()).includes(device.id),
       );
       const offers = await this.make(device, missing);
       if (offers.length === 0) continue;
@@ -90,7 +95,7 @@ export class GroupOffers {
         membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
       await revokeIssued(
         membership,
-        (id, invite) => !trusts(id) || isIn(id, invite) || hasMoved(id, all),
+        (id, invite) => !trusts(id) || isIn(id, invite) || hasLeftAllGroups(id, all),
       );
     }
   }

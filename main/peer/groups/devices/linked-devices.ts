@@ -16,7 +16,7 @@ import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { GroupOffers } from './group-offers.ts';
 import { Linking, newSelf } from './linking.ts';
-import { type Membership, Memberships, obstacleTo } from './memberships.ts';
+import { type Membership, Memberships, joinObstacleFor } from './memberships.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
 import { StateNotes } from './state-notes.ts';
@@ -54,7 +54,7 @@ export class LinkedDevices {
   view(): Omit<DevicesView, 'routes'> {
     const { manager } = this.#options;
     const { state } = this.#store;
-    const everywhere = this.#memberships.withEveryDevice();
+    const everywhere = this.#memberships.allIncludingUnshared();
     const all = everywhere.filter(({ ref }) => this.#memberships.isShared(ref));
     const { retired } = this.#memberships.trust(all);
     const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
@@ -91,7 +91,7 @@ export class LinkedDevices {
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
-    this.#offered.addAgain(offers);
+    this.#offered.addAllowingReuse(offers);
     this.#sync.scheduleReconcile(0);
     return this.#store.save();
   }
@@ -166,7 +166,7 @@ export class LinkedDevices {
     const blocked = all.flatMap((membership) =>
       targets
         .filter(({ id }) => !membership.own.some(({ device }) => device === id))
-        .flatMap((device) => obstacleTo(device, membership) ?? [])
+        .flatMap((device) => joinObstacleFor(device, membership) ?? [])
         .slice(0, 1),
     );
     const closed = this.#options.manager

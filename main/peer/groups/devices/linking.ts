@@ -23,7 +23,7 @@ import type { DeviceSync } from './device-sync.ts';
 import type { GroupOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
 import { hasEnded, LinkRequest, readLinksOfDevice } from './link-request.ts';
-import { type Membership, type Memberships, obstacleTo } from './memberships.ts';
+import { type Membership, type Memberships, joinObstacleFor } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
 
 export interface LinkingDeps extends DeviceOptions {
@@ -86,7 +86,7 @@ export class Linking {
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, memberships, sync } = this.#deps;
     const linkTo = async (membership: Membership | null): Promise<string | null> =>
-      membership === null || obstacleTo(deviceStore.state.self, membership) !== null
+      membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
         ? null
         : makeCopiedLink(membership);
     const refs = this.#presentGroups();
@@ -168,7 +168,9 @@ export class Linking {
   }
 
   get #isLinked(): boolean {
-    return this.#deps.memberships.withEveryDevice().some(({ siblings }) => siblings.length > 0);
+    return this.#deps.memberships
+      .allIncludingUnshared()
+      .some(({ siblings }) => siblings.length > 0);
   }
 
   /** Dismisses the error about an opened link or, without one, cancels the linking. */

@@ -53,7 +53,7 @@ export class Memberships {
   }
 
   /** Like {@link all}, plus the unshared groups that already have another of the user's devices, so that no device is hidden. */
-  withEveryDevice(): readonly Membership[] {
+  allIncludingUnshared(): readonly Membership[] {
     const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
     return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
   }
@@ -104,13 +104,13 @@ function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): reado
 }
 
 /** Whether a device has left every group that it was in. */
-export function hasMoved(id: DeviceId, all: readonly Membership[]): boolean {
+export function hasLeftAllGroups(id: DeviceId, all: readonly Membership[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }
 
 /** Why a device of this kind can't join this group now; null if it can. */
-export function obstacleTo(
+export function joinObstacleFor(
   { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
   { group, status }: Membership,
 ): LeftOutGroup | null {

@@ -45,7 +45,7 @@ export class OfferedGroups {
   }
 
   /** Like {@link add}, but also accepts invites that were used here before: a recovery file can be restored twice. */
-  addAgain(offers: readonly GroupOffer[]): void {
+  addAllowingReuse(offers: readonly GroupOffer[]): void {
     const { state } = this.#deps.deviceStore;
     const links = offers.map(({ invite }) => parseDeviceLink(invite));
     const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));

@@ -136,7 +136,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  async nameDevice({ name }: Args<'nameDevice'>): Promise<null> {
+  async renameDevice({ name }: Args<'renameDevice'>): Promise<null> {
     (await this.#load()).rename(this.#nameFrom(name));
     return null;
   }

@@ -11,7 +11,7 @@ import { wallNow } from '../../clock.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { DeviceStore } from './device-store.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
-import { hasMoved, type Membership, type Memberships } from './memberships.ts';
+import { hasLeftAllGroups, type Membership, type Memberships } from './memberships.ts';
 import type { StateNotes } from './state-notes.ts';
 
 /** An honest read mark is at most this many entries ahead of the local log. */
@@ -43,7 +43,7 @@ export class Retirement {
     const { deviceStore, memberships } = this.#deps;
     const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
-    const all = memberships.withEveryDevice();
+    const all = memberships.allIncludingUnshared();
     // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
     for (const { device } of all.flatMap(({ siblings }) => siblings))
       if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
@@ -130,7 +130,7 @@ export function abandonedKeysIn(
     .filter(
       ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
     )
-    .filter(({ device }) => hasMoved(device, all))
+    .filter(({ device }) => hasLeftAllGroups(device, all))
     .map(({ key }) => key);
 }
 

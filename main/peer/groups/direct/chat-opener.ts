@@ -25,7 +25,7 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
   return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
 }
 
-export async function foundChat(
+export async function createDirectChat(
   { manager, settings }: ChatOpenerDeps,
   contact: Contact,
 ): Promise<Result<OpenGroupSnapshot, PeerError>> {

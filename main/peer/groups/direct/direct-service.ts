@@ -33,7 +33,7 @@ import {
   type Received,
   stateOf,
 } from './chat-finder.ts';
-import { foundChat, joinChat, nameOf } from './chat-opener.ts';
+import { createDirectChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
@@ -203,7 +203,7 @@ export class DirectService {
     const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
     if (obstacle !== null)
       return notReady(t.direct.obstacles[obstacle](nameOf(person, via.status)));
-    const chat = await foundChat(this.#deps, contact);
+    const chat = await createDirectChat(this.#deps, contact);
     return chat.ok ? ok(chat.value.group.ref) : chat;
   }
 

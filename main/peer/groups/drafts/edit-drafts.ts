@@ -6,7 +6,7 @@ import type { SettingsStore } from '../settings-store.ts';
 import type { GroupSession } from '../group-session.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
-export function mayBringDeletion(event: GroupEvent): boolean {
+export function mayIncludeDeletion(event: GroupEvent): boolean {
   if (event.kind === 'message-accepted') return event.payload.payload.kind === 'deletion';
   if (event.kind === 'rows-changed')
     return event.payload.rows.some(({ kind }) => kind === 'erased');

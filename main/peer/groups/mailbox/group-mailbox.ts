@@ -14,7 +14,7 @@ import { ownMemberOf } from '../group-card.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { localised, notReady } from '../error-text.ts';
-import { checkOwn, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
+import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
 /** The least time between two attempts to replace relays, milliseconds. */
@@ -53,7 +53,9 @@ export class GroupMailbox implements MailboxHandlers {
       own === null && this.#status === undefined ? supply.fileServers.findWorking() : null;
     if (search !== null || own !== null) this.#search = search;
     const relays =
-      own === null ? ok(await supply.findWorking([])) : await checkOwn(own, RELAY_RULES, supply);
+      own === null
+        ? ok(await supply.findWorking([]))
+        : await probeOwnServers(own, RELAY_RULES, supply);
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
@@ -77,7 +79,7 @@ export class GroupMailbox implements MailboxHandlers {
     const servers =
       own === null
         ? ok(await supply.findWorking())
-        : await checkOwn(own, FILE_SERVER_RULES, supply);
+        : await probeOwnServers(own, FILE_SERVER_RULES, supply);
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);

@@ -35,7 +35,7 @@ export const FILE_SERVER_RULES: AddressRules = {
 };
 
 /** Parses and probes the addresses. All must pass; the error names those that don't. */
-export async function checkOwn(
+export async function probeOwnServers(
   typed: string,
   rules: AddressRules,
   supply: Pick<Relays, 'probe'>,

@@ -138,7 +138,7 @@ export class UnreadTracker {
   }
 
   /** Only entries after this seq can be unread. */
-  get newAfter(): Seq {
+  get unreadAfterSeq(): Seq {
     return Math.max(this.#readTo, this.joined);
   }
 
@@ -243,7 +243,7 @@ export class UnreadTracker {
     const { ask } = this.#source.view();
     const { topics, ...readState } = this.#options.topicReadState();
     const query = {
-      after: this.newAfter,
+      after: this.unreadAfterSeq,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#options.sentElsewhere?.(),
       self: this.#options.self,
       // The view has no rows of the messages that are still pending.

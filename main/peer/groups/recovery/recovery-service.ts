@@ -152,7 +152,9 @@ export class RecoveryService {
     });
   }
 
-  adoptCopy({ group: ref }: Args<'adoptCopy'>): Promise<Answer<'adoptCopy'>> {
+  reopenAsNewDevice({
+    group: ref,
+  }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
     return this.#reconciler.command(async () => {
       const group = this.#deps.manager.get(ref);
       if (group === null) return notReady(t.errors.notOpen);

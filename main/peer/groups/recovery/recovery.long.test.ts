@@ -154,7 +154,7 @@ test('a copy of the folder that meets its original goes on as another device of 
   await meet('Choir', ben, ada);
   await ada.say('Choir', 'one');
   // So that the copy has the device's id too.
-  await ada.devices.nameDevice({ name: 'laptop' });
+  await ada.devices.renameDevice({ name: 'laptop' });
   await Promise.all([ada.quit(), copy.quit()]);
   cpSync(ada.root, copy.root, { recursive: true });
   await ada.start();
@@ -166,7 +166,7 @@ test('a copy of the folder that meets its original goes on as another device of 
   await until(() =>
     expect(group.phase).toMatchObject({ kind: 'ended', error: { code: 'ID_IN_USE' } }),
   );
-  valueOf(await copy.recovery.adoptCopy({ group: group.ref }));
+  valueOf(await copy.recovery.reopenAsNewDevice({ group: group.ref }));
   await copy.untilSettled('Choir');
   await copy.say('Choir', 'three');
   await until(() => expect(ada.texts('Choir')).toEqual(['one', 'two', 'three']));
@@ -207,7 +207,7 @@ test.each(['original', 'copy'])(
     await until(() =>
       expect(group.phase).toMatchObject({ kind: 'ended', error: { code: 'ID_IN_USE' } }),
     );
-    valueOf(await later.recovery.adoptCopy({ group: group.ref }));
+    valueOf(await later.recovery.reopenAsNewDevice({ group: group.ref }));
     await later.untilSettled('Choir');
     await until(() => expect(earlier.view.list).toHaveLength(2));
     expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);

@@ -257,7 +257,7 @@ export function fakeListsAndTopics(
       renameGroup: answer,
       renameSelf: answer,
       pinMessage: answer,
-      describeGroup: answer,
+      setGroupDescription: answer,
       setPicture: answer,
       restrictInfo: answer,
     },

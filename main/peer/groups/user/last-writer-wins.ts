@@ -6,12 +6,12 @@ interface Dated {
   readonly at: number;
 }
 
-/** The date of a new choice. It is later than the one that it replaces, whatever the clock. */
+/** The timestamp of a new write: later than the write that it replaces, even if this device's clock is behind. */
 export function dateAfter(earlier: Dated | undefined, now: number): number {
   return Math.min(Math.max(now, (earlier?.at ?? 0) + 1), TIME_MAX);
 }
 
-/** Commutative, associative and idempotent, so devices agree whatever the order of the notes. */
+/** Commutative, associative and idempotent, so devices converge in any order of delivery. */
 export function lastWriteOf<Choice extends Dated>(a: Choice | undefined, b: Choice): Choice {
   if (a === undefined) return b;
   if (a.at !== b.at) return a.at > b.at ? a : b;

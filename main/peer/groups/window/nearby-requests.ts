@@ -16,13 +16,13 @@ export type NearbyHandlers = Handlers<typeof NEARBY_REQUESTS>;
 
 export function createNearbyHandlers({ discovery, manager }: NearbyOptions): NearbyHandlers {
   return {
-    showNearby: async ({ group, isOn }) => {
+    advertiseNearby: async ({ group, isOn }) => {
       const name = manager.get(group)?.card().name;
       if (!isOn) discovery.hide(group);
       else if (name !== undefined) await discovery.show(group, name);
       return null;
     },
-    askNearby: ({ id, name }) => {
+    askToJoinNearby: ({ id, name }) => {
       if (id === null) discovery.cancelRequest();
       else void discovery.ask(id, name);
       return null;

@@ -179,7 +179,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
    * Both have explained what joining implies.
    */
-  async enterAs(invite: string, name: string): Promise<void> {
+  async joinWithName(invite: string, name: string): Promise<void> {
     if (name === '') {
       if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
       return;

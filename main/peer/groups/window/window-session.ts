@@ -16,7 +16,7 @@ import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../../shared
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import type { SharedTimer } from '../../network/shared-timer.ts';
-import { dropDeletedEdits, mayBringDeletion } from '../drafts/edit-drafts.ts';
+import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
@@ -260,7 +260,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const { store, manager } = this.#options;
     this.listings.onGroupEvent(event);
     if (event.kind === 'phase-changed') this.composer.sendQueuedMessages(ref);
-    if (mayBringDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
+    if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);
       return;

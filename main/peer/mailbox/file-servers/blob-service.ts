@@ -18,7 +18,7 @@ import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { Identity } from '../../keys/identity.ts';
 import type { Members } from '../../replica-host/membership/members.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
-import { deviceIn } from '../blob-state.ts';
+import { deviceStateIn } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';
@@ -108,7 +108,7 @@ export class BlobService implements FileMailer {
     this.#attaching = deps.files.setMailer(this).then(async (local) => {
       if (local === null) return;
       const sender = new FileSender({ ...shared, files: local });
-      await sender.tidy();
+      await sender.pruneUploads();
       this.#files = { local, sender, loader: new FileLoader({ ...shared, files: local }) };
       this.#wakeWithin(0);
     });
@@ -123,12 +123,12 @@ export class BlobService implements FileMailer {
     return {
       unposted: this.#files?.sender.unpostedAmong(recent) ?? 0,
       ...(fraction !== null && { historyFraction: fraction }),
-      ...((this.#running.length > 0 || this.hasNews) && { isTransferring: true }),
+      ...((this.#running.length > 0 || this.isSectionDue) && { isTransferring: true }),
     };
   }
 
   /** Whether a letter should go out for its blob section alone. */
-  get hasNews(): boolean {
+  get isSectionDue(): boolean {
     const hasAny = this.#news.made > this.#news.posted || this.#historySender.offer !== null;
     return hasAny && this.#deps.roster.others.length > 0;
   }
@@ -167,7 +167,7 @@ export class BlobService implements FileMailer {
     this.#historySender.onOffer(letter);
     if (!isNewest) return;
     this.#historySender.onReceipt(letter);
-    const device = deviceIn(this.#deps.state.data.blobs, letter.sender.key);
+    const device = deviceStateIn(this.#deps.state.data.blobs, letter.sender.key);
     const { has = [], wants = [] } = letter.blobs ?? {};
     if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
       device.wantedAt = wallNow();
@@ -187,7 +187,7 @@ export class BlobService implements FileMailer {
 
   /** A file counts as received even if its reader has removed the local copy since. */
   #trackHeld(key: PeerKey, ids: readonly number[]): void {
-    const device = deviceIn(this.#deps.state.data.blobs, key);
+    const device = deviceStateIn(this.#deps.state.data.blobs, key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
     this.#deps.state.changed();
   }
@@ -209,9 +209,13 @@ export class BlobService implements FileMailer {
   }
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
-  async reachesAll(message: MessageId): Promise<boolean> {
+  async reachesAllDevices(message: MessageId): Promise<boolean> {
     const { roster, state } = this.#deps;
-    if (roster.others.some(({ member }) => deviceIn(state.data.blobs, member.key).isAble !== true))
+    if (
+      roster.others.some(
+        ({ member }) => deviceStateIn(state.data.blobs, member.key).isAble !== true,
+      )
+    )
       return false;
     await withTimeout(this.flush(), FIRST_COPY_MS);
     const mail = this.mailOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
@@ -227,7 +231,7 @@ export class BlobService implements FileMailer {
       await Promise.race(this.#sending);
       hasWorked = true;
     }
-    return hasWorked || this.hasNews || receipt !== this.#deps.state.data.receipt;
+    return hasWorked || this.isSectionDue || receipt !== this.#deps.state.data.receipt;
   }
 
   close(): void {
@@ -273,7 +277,7 @@ export class BlobService implements FileMailer {
     this.#uploader.step();
     this.#reportFiles(recent);
     this.#alarm.within(HOUR_MS);
-    const status = JSON.stringify([this.#statusWith(recent), this.hasNews, this.#had?.size]);
+    const status = JSON.stringify([this.#statusWith(recent), this.isSectionDue, this.#had?.size]);
     if (status !== this.#reportedStatus) this.#deps.onChange();
     this.#reportedStatus = status;
   }

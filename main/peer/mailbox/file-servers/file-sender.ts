@@ -18,7 +18,7 @@ import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import type { Outbox } from '../../replica-host/commands/outbox.ts';
 import type { History } from '../../replica-host/history.ts';
-import { deviceIn, newUpload, type UploadState } from '../blob-state.ts';
+import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
@@ -99,7 +99,7 @@ export class FileSender {
     if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
     for (const { member } of roster.others) {
-      const { wantedAt: at, wants } = deviceIn(state.data.blobs, member.key);
+      const { wantedAt: at, wants } = deviceStateIn(state.data.blobs, member.key);
       for (const id of ageOf(at) < RETENTION_MS ? wants : [])
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
     }
@@ -121,7 +121,7 @@ export class FileSender {
   }
 
   /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
-  async tidy(): Promise<void> {
+  async pruneUploads(): Promise<void> {
     const { files, history, state } = this.#deps;
     for (const [message, { checkedAt }] of Object.entries(state.data.blobs.files)) {
       const file = files.index.sent.get(message);
@@ -159,7 +159,7 @@ export class FileSender {
   }
 
   #supportsBlobs(device: PeerKey): boolean {
-    return deviceIn(this.#deps.state.data.blobs, device).isAble !== false;
+    return deviceStateIn(this.#deps.state.data.blobs, device).isAble !== false;
   }
 
   #isLacked(file: SentFile, devices: readonly PeerKey[]): boolean {
@@ -169,7 +169,7 @@ export class FileSender {
   #has(device: PeerKey, { author, digest, message }: SentFile): boolean {
     const { files, state } = this.#deps;
     return (
-      deviceIn(state.data.blobs, device).has.includes(shortIdOf(message)) ||
+      deviceStateIn(state.data.blobs, device).has.includes(shortIdOf(message)) ||
       files.holders.of(digest, [author]).includes(device)
     );
   }

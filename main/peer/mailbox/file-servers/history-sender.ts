@@ -19,7 +19,7 @@ import { monotonicNow, wallNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
 import type { LogStore } from '../../storage/log-store.ts';
-import { deviceIn, newUpload, type OwnHistory } from '../blob-state.ts';
+import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
@@ -37,7 +37,7 @@ const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
 export interface HistorySenderDeps extends BlobContext {
-  readonly composer: Pick<LetterComposer, 'runOf' | 'snapshot'>;
+  readonly composer: Pick<LetterComposer, 'entryRunOf' | 'snapshot'>;
   readonly core: Pick<CoreRunner, 'isBound' | 'replica'>;
   readonly spool: PartSpool;
   readonly store: Pick<LogStore, 'readEntries'>;
@@ -69,7 +69,7 @@ export class HistorySender {
 
   /** Notes from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
-    const device = deviceIn(this.#deps.state.data.blobs, sender.key);
+    const device = deviceStateIn(this.#deps.state.data.blobs, sender.key);
     const isFar = this.#commit - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
@@ -83,7 +83,7 @@ export class HistorySender {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
     for (const key of this.#devicesAmong(offer.to))
-      deviceIn(this.#deps.state.data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
+      deviceStateIn(this.#deps.state.data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
   }
 
   /** Called once a letter of this device is on a relay. A partial welcome makes a history due. */
@@ -94,7 +94,7 @@ export class HistorySender {
       unannounced.offer = null;
     if (letter.welcome?.hasHistory !== false) return;
     for (const key of this.#devicesAmong(letter.recipients))
-      Object.assign(deviceIn(this.#deps.state.data.blobs, key), {
+      Object.assign(deviceStateIn(this.#deps.state.data.blobs, key), {
         isBehind: true,
         openOffer: null,
       });
@@ -183,7 +183,7 @@ export class HistorySender {
     return roster.absent
       .map(({ member }) => member.key)
       .filter((key) => {
-        const { isAble, isBehind, offeredAt, openOffer } = deviceIn(blobs, key);
+        const { isAble, isBehind, offeredAt, openOffer } = deviceStateIn(blobs, key);
         const isWaiting = isBehind && isAble !== false && openOffer === null;
         return isWaiting && ageOf(offeredAt) >= PAUSE_MS && this.#commitOf(key) < end;
       });
@@ -191,7 +191,7 @@ export class HistorySender {
 
   #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
-      this.#commitOf(key) < seq && deviceIn(this.#deps.state.data.blobs, key).isAble !== false;
+      this.#commitOf(key) < seq && deviceStateIn(this.#deps.state.data.blobs, key).isAble !== false;
     // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
@@ -220,7 +220,7 @@ export class HistorySender {
     const parts: string[] = [];
     while (from <= seq && parts.length < HISTORY_PARTS_MAX) {
       const entries = await store.readEntries({ from, to: seq, bytesMax: FILE_CHUNK_BYTES });
-      const run = await composer.runOf(entries);
+      const run = await composer.entryRunOf(entries);
       if (run === null || isClosed()) return false;
       from += entries.length;
       const part = sealPart(key, { index: parts.length, isLast: from > seq }, encodeRun(run));
@@ -230,7 +230,7 @@ export class HistorySender {
     }
     const { blobs } = state.data;
     const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
-    for (const one of to) deviceIn(blobs, one).offeredAt = wallNow();
+    for (const one of to) deviceStateIn(blobs, one).offeredAt = wallNow();
     if (from <= seq) log.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
     state.changed();
@@ -263,7 +263,7 @@ export class HistorySender {
       const joinedAt =
         this.#deps.roster.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
-        deviceIn(state.data.blobs, key).openOffer = null;
+        deviceStateIn(state.data.blobs, key).openOffer = null;
     }
     return true;
   }

@@ -22,7 +22,7 @@ async function choir() {
 
 test('she sees the description and the pins as they last read, until she is in', async () => {
   const { ada, host, invite, pin, world } = await choir();
-  await finalAt(host, host.info.describeGroup({ text: 'We sing' }));
+  await finalAt(host, host.info.setGroupDescription({ text: 'We sing' }));
   await finalAt(host, host.messages.sendText({ text: 'not pinned' }));
   const [time, deleted, hidden] = [await pin('At 6'), await pin('Oops'), await pin('Rude')];
   await pin('Bring a pencil');
@@ -61,7 +61,7 @@ test('one is posted for a change and after two days, and none for an empty group
   await until(() => expect(posts()).toBe(2));
   const { key } = valueOf(parseInvite(invite)).ticket.invite;
   await finalAt(back, back.membership.revokeInvite({ invite: key }));
-  await finalAt(back, back.info.describeGroup({ text: 'Secret' }));
+  await finalAt(back, back.info.setGroupDescription({ text: 'Secret' }));
   await quit(back);
   expect(posts()).toBe(2);
 });

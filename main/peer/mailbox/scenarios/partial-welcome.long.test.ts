@@ -72,7 +72,7 @@ test('a newcomer sees the old description, pins and open lists, and picks before
   const world = await World.create();
   const people = [world.person(2, 'Ada'), world.person(1, 'Ben')] as const;
   let ada = await found(people[0]);
-  for (const text of ['Walks', 'Hikes']) valueOf(await ada.info.describeGroup({ text }));
+  for (const text of ['Walks', 'Hikes']) valueOf(await ada.info.setGroupDescription({ text }));
   const door = await pinned(ada, 'door 1');
   for (const text of ['door 2', 'door 3'])
     valueOf(await ada.messages.editMessage({ message: door, text }));
@@ -149,7 +149,7 @@ test('among 30 members the latest pins go before the lists, and leave room for t
       const entries = await ada.history.entries(1, 1_000);
       expect(entries.filter(({ body }) => body[0] === MAILBOX_KEY)).toHaveLength(id);
     });
-    if (id === 2) await finalAt(ada, guest.info.describeGroup({ text: 'Hikes' }));
+    if (id === 2) await finalAt(ada, guest.info.setGroupDescription({ text: 'Hikes' }));
     await finalAt(ada, guest.lists.pick({ message, option: 1, isOn: true }));
     keys.push(guest.status().key);
     await guest.close();

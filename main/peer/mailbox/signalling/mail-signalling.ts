@@ -40,8 +40,8 @@ export class MailSignalling implements Signalling {
     this.#demand++;
   }
 
-  answerWith(answerer: Answerer | null): void {
-    this.#responder?.answerWith(answerer);
+  setAnswerer(answerer: Answerer | null): void {
+    this.#responder?.setAnswerer(answerer);
   }
 
   /** The group's relays or invites may have changed. */

@@ -62,7 +62,7 @@ export class OfferResponder {
     this.#deps = deps;
   }
 
-  answerWith(answerer: Answerer | null): void {
+  setAnswerer(answerer: Answerer | null): void {
     this.#answerer = answerer;
   }
 

@@ -56,7 +56,7 @@ function world() {
   };
   const computer = (keys: typeof LEADER, answer: string | null, own = {}) => {
     const signalling = start(keys, 'answerer', own);
-    signalling.answerWith(() => Promise.resolve(answer));
+    signalling.setAnswerer(() => Promise.resolve(answer));
     signalling.refresh();
   };
   const offer = async (keys: typeof LEADER, { attempt = 0, isJoining = false } = {}) => {

@@ -168,7 +168,7 @@ export class Connection {
         return owner.read(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() });
       },
       damaged: (why) => this.refuse(badFrame(why)),
-      flooded: () => this.destroy('too many small pieces'),
+      flooded: () => this.destroy('flooded with small chunks'),
     });
     this.#stream.on('error', (error) => {
       this.#finish({ why: error.code ?? error.message });
@@ -410,7 +410,8 @@ export class Connection {
     if (kind === FRAME.ping) {
       this.#write(PONG_FRAME);
     } else if (kind === FRAME.pass || kind === FRAME.passed) {
-      if (!this.#owner.pass(this, payload)) this.refuse(badFrame('a part of no stream'));
+      if (!this.#owner.pass(this, payload))
+        this.refuse(badFrame('a relay frame for an unknown stream'));
     } else if (kind === FRAME.feature) {
       const feature = payload[1] ?? 0;
       if (this.#owner.feature(this, feature, payload.subarray(2))) return;
@@ -418,7 +419,7 @@ export class Connection {
     } else if (kind === FRAME.pong) {
       this.#probes.answer();
     } else {
-      this.refuse(badFrame(`frame ${kind} on an up link`));
+      this.refuse(badFrame(`frame ${kind} on an established connection`));
     }
   }
 
@@ -477,7 +478,10 @@ export class Connection {
     const { key } = this.#hello as Hello;
     const proven = { side: this.#otherSide, binding: this.#binding, hello: this.#helloBytes };
     if (!verifyProof(payload, key, proven)) {
-      this.refuse({ code: 'NOT_INVITED', message: 'the signature does not fit the identity key' });
+      this.refuse({
+        code: 'NOT_INVITED',
+        message: 'the signature does not match the identity key',
+      });
       return;
     }
     this.#isAuthenticated = true;

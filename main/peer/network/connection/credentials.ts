@@ -77,7 +77,7 @@ export function decodeCredentials(payload: Uint8Array): Result<Credentials, stri
   const r = new ByteReader(payload);
   r.u8();
   const credentials = readCredentials(r, KINDS[r.u8()]);
-  if (credentials === null) r.fail('credentials of a kind that is not known');
+  if (credentials === null) r.fail('unknown kind of credentials');
   return r.error === null && credentials !== null ? ok(credentials) : err(r.error ?? '');
 }
 

@@ -212,7 +212,7 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
 export function versionRefusal(us: Versions, them: Versions): Refusal | null {
   const isTooOld = them.highest < us.lowest;
   if (!isTooOld && us.highest >= them.lowest) return null;
-  const message = `protocol ${rangeOf(them)} does not meet ${rangeOf(us)}`;
+  const message = `protocol ${rangeOf(them)} is incompatible with ${rangeOf(us)}`;
   return { code: isTooOld ? 'TOO_OLD' : 'TOO_NEW', message };
 }
 

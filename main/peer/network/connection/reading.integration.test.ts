@@ -77,7 +77,7 @@ test('an unauthenticated client that trickles bytes is disconnected', async () =
     await nextTurn();
   }
   expect(isCut).toBe(true);
-  expect(peer.logged.join('')).toContain('too many small pieces');
+  expect(peer.logged.join('')).toContain('flooded with small chunks');
 });
 
 test('a member that sends thousands of frames at once does not starve other connections', async () => {

@@ -28,7 +28,7 @@ export interface Signalling {
   /** Resolves with the first answer; with null if none comes in time. */
   readonly exchange: (offer: OutgoingOffer) => Promise<string | null>;
   /** Null stops answering. */
-  readonly answerWith: (answerer: Answerer | null) => void;
+  readonly setAnswerer: (answerer: Answerer | null) => void;
 }
 
 /**
@@ -51,13 +51,13 @@ export class SignallingSlot implements Signalling {
     return this.#current?.exchange(offer) ?? Promise.resolve(null);
   }
 
-  answerWith(answerer: Answerer | null): void {
+  setAnswerer(answerer: Answerer | null): void {
     this.#answerer = answerer;
-    this.#current?.answerWith(answerer);
+    this.#current?.setAnswerer(answerer);
   }
 
   plug(signalling: Signalling | null): void {
     this.#current = signalling;
-    signalling?.answerWith(this.#answerer);
+    signalling?.setAnswerer(this.#answerer);
   }
 }

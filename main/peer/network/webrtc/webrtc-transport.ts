@@ -55,7 +55,7 @@ export class WebRtcTransport implements Transport {
 
   /** Signalling needs no address, so this transport advertises none. The returned port is a placeholder for the peer's metadata. */
   readonly listen: Transport['listen'] = ({ host, port }, owner) => {
-    this.#signalling.answerWith((offer) => this.#answer(offer, owner));
+    this.#signalling.setAnswerer((offer) => this.#answer(offer, owner));
     return Promise.resolve(ok({ host, port: port === 0 ? 1 : port, address: '' }));
   };
 
@@ -77,7 +77,7 @@ export class WebRtcTransport implements Transport {
   }
 
   close(): Promise<void> {
-    if (!this.#closing.signal.aborted) this.#signalling.answerWith(null);
+    if (!this.#closing.signal.aborted) this.#signalling.setAnswerer(null);
     this.#closing.abort();
     for (const connection of this.#opening) connection.close();
     return Promise.resolve();

@@ -39,7 +39,7 @@ export interface DeviceCommandsDeps {
   readonly core: Pick<CoreRunner, 'replica'>;
   readonly group: GroupState;
   readonly identity: Identity;
-  readonly membership: Pick<MembershipCommands, 'describe' | 'linkWith'>;
+  readonly membership: Pick<MembershipCommands, 'describe' | 'inviteLinkOf'>;
   readonly network: Pick<PeerNetwork, 'listenBeyondLoopback'>;
   readonly outbox: Outbox;
   readonly status: Pick<StatusReporter, 'current'>;
@@ -96,7 +96,7 @@ export class DeviceCommands {
     const { made, ticket } = this.#create({ device, until, uses });
     if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
-    const [invite, link] = [group.roster?.invites.get(made.key), membership.linkWith(ticket)];
+    const [invite, link] = [group.roster?.invites.get(made.key), membership.inviteLinkOf(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.describe(invite), link });
   }
@@ -133,7 +133,7 @@ export class DeviceCommands {
     if (!isLost && core.replica?.canDecideWithout(device) !== true) {
       return badCommandAsync({
         message:
-          'without that device nothing could become final: leave the group on it, or go on without it',
+          'retiring that device would lose the quorum: leave the group on it, or fork with go-on',
         reason: 'needed-for-quorum',
       });
     }

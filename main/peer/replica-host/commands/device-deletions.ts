@@ -16,7 +16,7 @@ import type { DetachedMessages } from '../recent/detached-messages.ts';
 const RETAINED_MAX = 256;
 
 export interface DeviceDeletionsDeps {
-  readonly detached: Pick<DetachedMessages, 'eraseWith'>;
+  readonly detached: Pick<DetachedMessages, 'applyDeviceDeletion'>;
   readonly files: Pick<FileSharing, 'trackDeleted'>;
   readonly group: GroupState;
   readonly history: Pick<History, 'isErased'>;
@@ -83,7 +83,7 @@ export class DeviceDeletions {
   #erase({ deletion, devices, target }: Authorised): void {
     const { detached, files, store } = this.#deps;
     store.erase(deletion);
-    detached.eraseWith(target, deletion);
+    detached.applyDeviceDeletion(target, deletion);
     files.trackDeleted(target, devices);
   }
 }

@@ -59,7 +59,8 @@ export const STILL_JOINING: PeerError = {
 /** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
 const EARLIER_ADMIN_REFUSAL = {
   reason: 'earlier-admin',
-  message: 'they were an admin before the group went on, and you only stand in: ask another admin',
+  message:
+    'that member was an admin before the fork, and you are only an acting admin: ask another admin',
 } as const;
 
 const DIRECT_CHAT_REFUSAL = 'this is a chat of two: nobody else can be invited';
@@ -107,7 +108,7 @@ export class MembershipCommands implements MembershipHandlers {
    */
   rejoinLink(): string | null {
     const { identity } = this.#deps;
-    return this.linkWith(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
+    return this.inviteLinkOf(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
   }
 
   /** All members' invites for other people, oldest first. */
@@ -120,7 +121,7 @@ export class MembershipCommands implements MembershipHandlers {
     const { group, identity } = this.#deps;
     const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
     const isDerived = maker === identity.publicKey && nonce !== null && device !== 'recovery';
-    const link = isDerived ? this.linkWith(ticketOf(identity, { ...invite, nonce })) : null;
+    const link = isDerived ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
     const ofDevice = device && {
       device,
       makerDevice: maker,
@@ -138,7 +139,7 @@ export class MembershipCommands implements MembershipHandlers {
     const invite = group.roster?.invites.get(key);
     if (invite === undefined) return badCommandAsync('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
-      return badCommandAsync('only its maker and admins can take back an invite');
+      return badCommandAsync('only its maker and admins can revoke an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key), correlationId);
   }
@@ -174,7 +175,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommandAsync({
         message:
-          'without them nothing could become final: wait until an earlier removal is final, or go on without them',
+          'removing that member would lose the quorum: wait until an earlier removal is final, or fork with go-on',
         reason: 'needed-for-quorum',
       });
     }
@@ -207,7 +208,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
     if (group.isSelf(who)) {
-      return badCommandAsync('only another admin can take that from you');
+      return badCommandAsync('only another admin can change your admin role');
     }
     if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     return outbox.send(
@@ -242,7 +243,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
-  linkWith(ticket: Ticket): string | null {
+  inviteLinkOf(ticket: Ticket): string | null {
     const [group, listening] = [this.#deps.group.current, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();

@@ -89,7 +89,7 @@ interface IssuedJoinCode {
 }
 
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
-export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
+export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
 
 /**
  * The refusal of a browser. It uses NOT_INVITED, which older apps know. The evidence is only a marker, which the
@@ -101,7 +101,7 @@ export const NO_BROWSERS: Refusal = {
   evidence: Uint8Array.of(BROWSER_POLICY),
 };
 
-export function isNoBrowsers({ code, evidence }: Refusal): boolean {
+export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
   return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
 }
 
@@ -115,15 +115,15 @@ const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: 
     code: 'NOT_INVITED',
     message: 'the member who made the invite does not belong to the group',
   },
-  expired: { code: 'INVITE_EXPIRED', message: 'the time of this invite is over' },
-  revoked: { code: 'INVITE_REVOKED', message: 'the invite was taken back' },
-  used: { code: 'INVITE_USED', message: 'as many have joined with this invite as it is for' },
+  expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
+  revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
+  used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
   removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
 };
 
 const NOT_INVITED: Refusal = {
   code: 'NOT_INVITED',
-  message: 'nothing shows that this peer was let into the group',
+  message: 'this peer has no proof of admission',
 };
 
 export class AdmissionControl {
@@ -149,7 +149,7 @@ export class AdmissionControl {
   }
 
   /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
-  get needsDevices(): boolean {
+  get requiresMultiDevice(): boolean {
     if (this.#roster.hasLinkedDevices) return true;
     const invites = [...this.#roster.invites.values()];
     return invites.some((one) => one.device !== undefined && isInviteUsable(one, wallNow()));
@@ -173,7 +173,7 @@ export class AdmissionControl {
     // If both sides have forked, the one with the lower group id makes the offer.
     const isFirst = roots.fork !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
-    const message = 'the group has gone on without this peer, which may come along';
+    const message = 'the group has forked without this peer, which may join the fork';
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
 

@@ -46,11 +46,11 @@ export class ForkOffers {
     const heardAt = monotonicNow();
     const since = this.#offer?.by === by ? this.#offer.since : heardAt;
     this.#offer = { by, from, roots: evidence, since, heardAt };
-    this.consider();
+    this.emitIfDue();
   }
 
   /** Emits `fork-offered` at most once for each member's fork. */
-  consider(): void {
+  emitIfDue(): void {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
     const reaction = reactionToFork(this.#offer, {

@@ -294,7 +294,7 @@ export class GroupState {
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
-    if (!isOld || this.#admission?.needsDevices !== true) {
+    if (!isOld || this.#admission?.requiresMultiDevice !== true) {
       this.#outdated.delete(key);
       return;
     }

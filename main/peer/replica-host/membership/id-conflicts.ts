@@ -24,7 +24,10 @@ export function refusalFor(
     case 'ID_TAKEN':
       return { code, message: `id ${peer.id} belongs to someone else` };
     case 'ROLLED_BACK':
-      return { code, message: `peer ${peer.id} promised more before than its data says now` };
+      return {
+        code,
+        message: `peer ${peer.id} was rolled back: its stored promise is lower than an earlier one`,
+      };
     default:
       return assertNever(code, 'objection');
   }

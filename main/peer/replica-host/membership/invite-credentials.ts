@@ -28,7 +28,7 @@ export interface GivenInvite {
 
 const NO_MEMBER: Refusal = {
   code: 'NOT_INVITED',
-  message: 'the peer there does not show that it belongs to the group',
+  message: 'the remote peer has no proof of membership',
 };
 
 export class InviteCredentials {

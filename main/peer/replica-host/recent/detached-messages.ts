@@ -183,7 +183,7 @@ export class DetachedMessages {
   }
 
   /** Applies a deletion by another device of the author, which the caller has authorised. */
-  eraseWith(target: MessageId, deletion: Message): void {
+  applyDeviceDeletion(target: MessageId, deletion: Message): void {
     if (this.#erase(target, deletion)) this.#needsRewrite = true;
   }
 

@@ -7,7 +7,7 @@ import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts'
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
-import { isNoBrowsers } from '../membership/admission-control.ts';
+import { isBrowserBanRefusal } from '../membership/admission-control.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';
 import type { CheckedOptions } from '../peer-options.ts';
@@ -26,9 +26,9 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
   NOT_INVITED:
     'This peer has no invite to that group, or another group answers there. Join with an invite link of a member.',
   INVITE_EXPIRED:
-    'The time of this invite is over. Ask a member for a new one. If it is new already, a clock is wrong: ' +
+    'This invite has expired. Ask a member for a new one. If it is new already, a clock is wrong: ' +
     'check date and time on the computer that made it, and on this one.',
-  INVITE_REVOKED: 'This invite was taken back. Ask a member for a new one.',
+  INVITE_REVOKED: 'This invite was revoked. Ask a member for a new one.',
   INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
 };
 
@@ -169,7 +169,7 @@ export class Refusals {
   }
 
   handle(refused: ConnectionRefused): void {
-    if (isNoBrowsers(refused)) {
+    if (isBrowserBanRefusal(refused)) {
       if (refused.by === 'them') this.#reportBan();
       return;
     }
