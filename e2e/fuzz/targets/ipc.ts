@@ -12,6 +12,7 @@ import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import {
   fakeListsAndTopics,
   fakeMembership,
+  fakeMessages,
   NO_DEVICES,
   NO_FILES,
   NO_NOTES,
@@ -310,17 +311,7 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
   if (!checked.ok) return err(checked.error);
   const status = joiningStatus({ id: options.id ?? 1, key: keyOf(1) });
   const peer: Peer = {
-    messages: {
-      sendText: async () => ok(MESSAGE),
-      sendFile: async () => ok(MESSAGE),
-      sendList: async () => ok(MESSAGE),
-      forwardText: async () => ok(MESSAGE),
-      editMessage: async () => ok('01900000-0000-7000-8000-00000000000d'),
-      addLinkPreview: async () => ok('01900000-0000-7000-8000-00000000000f'),
-      react: async () => ok('01900000-0000-7000-8000-00000000000e'),
-      deleteMessage: async () => ok('01900000-0000-7000-8000-00000000000a'),
-      hideMessage: async () => ok('01900000-0000-7000-8000-000000000010'),
-    },
+    messages: fakeMessages(async () => ok(MESSAGE)),
     ...fakeListsAndTopics(async () => ok(MESSAGE)),
     membership: fakeMembership(() => link),
     history: {

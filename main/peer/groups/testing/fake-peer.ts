@@ -95,20 +95,7 @@ export class FakePeer {
     };
     for (const event of this.early) onEvent(event);
     return ok({
-      messages: {
-        sendText: ({ text }) => {
-          this.payload.push(text);
-          return this.outcome;
-        },
-        forwardText: () => this.outcome,
-        sendFile: () => this.outcome,
-        sendList: () => this.outcome,
-        editMessage: () => this.outcome,
-        addLinkPreview: () => this.outcome,
-        react: () => this.outcome,
-        deleteMessage: () => this.outcome,
-        hideMessage: () => this.outcome,
-      },
+      messages: fakeMessages(() => this.outcome, this.payload),
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
       history: {
@@ -245,6 +232,27 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
     body: unsignedText(Buffer.from(`text ${seq}`)),
     hash: new Uint8Array(32).fill(seq),
     ...part,
+  };
+}
+
+/** Message commands that all give the same answer. `sendText` appends to `sentTexts`. */
+export function fakeMessages(
+  answer: () => Promise<SendOutcome>,
+  sentTexts: string[] = [],
+): Peer['messages'] {
+  return {
+    sendText: ({ text }) => {
+      sentTexts.push(text);
+      return answer();
+    },
+    forwardText: answer,
+    sendFile: answer,
+    sendList: answer,
+    editMessage: answer,
+    addLinkPreview: answer,
+    react: answer,
+    deleteMessage: answer,
+    hideMessage: answer,
   };
 }
 

@@ -155,7 +155,7 @@ export class MembershipCommands implements MembershipHandlers {
         ...CLOSED_BEFORE_STORED,
         message: 'This peer is not listening, so nobody could use a code.',
       });
-    return ok({ ...(await admission.makeJoinCode(identity)), address: listening.address });
+    return ok({ ...(await admission.joinCodes.issue(identity)), address: listening.address });
   }
 
   /** For admins. `revokesInvites` also revokes all open invites. */

@@ -5,7 +5,7 @@
  */
 import { hasLearnerFlag } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
-import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
@@ -14,7 +14,6 @@ import {
   type Admission,
   admissionTypeOf,
   encodeAdmission,
-  inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { BROWSER_POLICY, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
@@ -22,10 +21,8 @@ import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
-import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
+import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
-import type { Ticket } from '../../keys/invite.ts';
-import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -35,10 +32,8 @@ import {
 import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
+import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
-
-/** The lifetime of a join code, milliseconds. */
-export const JOIN_CODE_MS = 10 * 60_000;
 
 /**
  * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
@@ -82,12 +77,6 @@ export interface AdmissionDeps {
   readonly onRefused: (admission: Admission, name: string) => void;
 }
 
-/** A join code made by this peer, and the invite derived from it. */
-interface IssuedJoinCode {
-  readonly knock: Uint8Array;
-  readonly ticket: Ticket;
-}
-
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
 export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
 
@@ -127,11 +116,10 @@ const NOT_INVITED: Refusal = {
 };
 
 export class AdmissionControl {
+  readonly joinCodes = new JoinCodeIssuer();
   readonly #deps: AdmissionDeps;
   readonly #group: Group;
   readonly #roster: ReadonlyRoster;
-  /** Ordered by expiry. */
-  #codes: readonly IssuedJoinCode[] = [];
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
@@ -157,10 +145,8 @@ export class AdmissionControl {
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
   knockKeys(): readonly Uint8Array[] {
-    this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
     const former = this.#group.roots.fork?.former ?? [];
-    const codes = this.#codes.map(({ knock }) => knock);
-    return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
+    return [this.#group.id, ...this.joinCodes.knockKeys(), ...former.map(({ id }) => id)];
   }
 
   /**
@@ -207,21 +193,6 @@ export class AdmissionControl {
     const finalSeq = this.#roster.isFinalMember(who) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
     return { kind: 'member', roots, seq: finalSeq, inviteChain, ...(voucher && { voucher }) };
-  }
-
-  /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
-  async makeJoinCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
-    const code = createJoinCode();
-    const { knock, privateKey } = await deriveJoinCodeKeys(parseJoinCode(code) as string);
-    const terms = {
-      key: identityFromPrivateKey(privateKey).publicKey,
-      until: wallNow() + JOIN_CODE_MS,
-      uses: 1,
-    };
-    const signature = maker.sign(inviteSignedBytes(terms));
-    const invite = { maker: maker.publicKey, ...terms, signature };
-    this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
-    return { key: terms.key, code, until: terms.until };
   }
 
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
@@ -347,9 +318,9 @@ export class AdmissionControl {
       case 'invited':
         return credentials.admission.who === key ? credentials.admission : null;
       case 'join-code': {
-        const code = this.#codes.find((one) => bytesEqual(one.knock, knock));
-        if (code === undefined) return null;
-        return { invite: code.ticket.invite, who: key, signature: credentials.signature };
+        const invite = this.joinCodes.inviteFor(knock);
+        if (invite === null) return null;
+        return { invite, who: key, signature: credentials.signature };
       }
     }
   }
