@@ -107,7 +107,7 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   presences.updateOnline([]);
   expect(aliveAt(presences, 'cleo')).toBe(Date.now());
   vi.advanceTimersByTime(day);
-  presences.trackAlive(['ben']);
+  presences.trackHeardNow(['ben']);
   presences.updateOnline([]);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
   expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
@@ -126,7 +126,7 @@ test('what a leader has committed stays known if it goes before its next heartbe
     show: () => undefined,
     changed: () => undefined,
   });
-  presences.trackHeld('ben', { seq: 7 });
+  presences.trackStoredBy('ben', { seq: 7 });
   presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
 });

@@ -36,7 +36,7 @@ import {
   makeLog,
   messageOf,
   type OpenStore,
-  acceptLogStore,
+  describeLogStoreContract,
   wideTail,
 } from './store.acceptance.ts';
 import { BackgroundCheck } from './integrity-check.ts';
@@ -148,7 +148,7 @@ async function backgroundFinds(folder: string): Promise<PeerError> {
 }
 
 describe('the SQLite store', () => {
-  acceptLogStore(() => opener(newFolder()));
+  describeLogStoreContract(() => opener(newFolder()));
 
   test('a name with a lone surrogate does not corrupt the folder', async () => {
     const folder = newFolder();
@@ -295,7 +295,7 @@ describe('corruption', () => {
     bytes[at] = 2;
     writeFileSync(file, bytes);
     const opened = LogDatabase.open(folder);
-    expect(opened.ok ? '' : opened.error.message).toContain('waiting message 2 is out of order');
+    expect(opened.ok ? '' : opened.error.message).toContain('pending message 2 is out of order');
   });
 
   test('a file that is not a database', async () => {

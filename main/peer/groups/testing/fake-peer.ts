@@ -95,20 +95,7 @@ export class FakePeer {
     };
     for (const event of this.early) onEvent(event);
     return ok({
-      messages: {
-        sendText: ({ text }) => {
-          this.payload.push(text);
-          return this.outcome;
-        },
-        forwardText: () => this.outcome,
-        sendFile: () => this.outcome,
-        sendList: () => this.outcome,
-        editMessage: () => this.outcome,
-        addLinkPreview: () => this.outcome,
-        react: () => this.outcome,
-        deleteMessage: () => this.outcome,
-        hideMessage: () => this.outcome,
-      },
+      messages: fakeMessages(() => this.outcome, this.payload),
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
       history: {
@@ -248,6 +235,27 @@ export function entryAt(seq: number, part: Partial<Entry> = {}): Entry {
   };
 }
 
+/** Message commands that all give the same answer. `sendText` appends to `sentTexts`. */
+export function fakeMessages(
+  answer: () => Promise<SendOutcome>,
+  sentTexts: string[] = [],
+): Peer['messages'] {
+  return {
+    sendText: ({ text }) => {
+      sentTexts.push(text);
+      return answer();
+    },
+    forwardText: answer,
+    sendFile: answer,
+    sendList: answer,
+    editMessage: answer,
+    addLinkPreview: answer,
+    react: answer,
+    deleteMessage: answer,
+    hideMessage: answer,
+  };
+}
+
 /** List, topic and group info commands that all give the same answer. */
 export function fakeListsAndTopics(
   answer: () => Promise<SendOutcome>,
@@ -257,7 +265,7 @@ export function fakeListsAndTopics(
       renameGroup: answer,
       renameSelf: answer,
       pinMessage: answer,
-      describeGroup: answer,
+      setGroupDescription: answer,
       setPicture: answer,
       restrictInfo: answer,
     },

@@ -5,7 +5,7 @@
  */
 import { hasLearnerFlag } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
-import { isInviteUsable, type JoinCode, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
@@ -14,7 +14,6 @@ import {
   type Admission,
   admissionTypeOf,
   encodeAdmission,
-  inviteSignedBytes,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { BROWSER_POLICY, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
@@ -22,10 +21,8 @@ import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
-import { type Identity, identityFromPrivateKey, verifySignature } from '../../keys/identity.ts';
+import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
-import type { Ticket } from '../../keys/invite.ts';
-import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -35,10 +32,8 @@ import {
 import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
+import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
-
-/** The lifetime of a join code, milliseconds. */
-export const JOIN_CODE_MS = 10 * 60_000;
 
 /**
  * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
@@ -82,14 +77,8 @@ export interface AdmissionDeps {
   readonly onRefused: (admission: Admission, name: string) => void;
 }
 
-/** A join code made by this peer, and the invite derived from it. */
-interface IssuedJoinCode {
-  readonly knock: Uint8Array;
-  readonly ticket: Ticket;
-}
-
 /** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
-export const WAIT: Refusal = { code: 'WAIT', message: 'the group has not decided yet' };
+export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
 
 /**
  * The refusal of a browser. It uses NOT_INVITED, which older apps know. The evidence is only a marker, which the
@@ -101,7 +90,7 @@ export const NO_BROWSERS: Refusal = {
   evidence: Uint8Array.of(BROWSER_POLICY),
 };
 
-export function isNoBrowsers({ code, evidence }: Refusal): boolean {
+export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
   return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
 }
 
@@ -115,23 +104,22 @@ const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: 
     code: 'NOT_INVITED',
     message: 'the member who made the invite does not belong to the group',
   },
-  expired: { code: 'INVITE_EXPIRED', message: 'the time of this invite is over' },
-  revoked: { code: 'INVITE_REVOKED', message: 'the invite was taken back' },
-  used: { code: 'INVITE_USED', message: 'as many have joined with this invite as it is for' },
+  expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
+  revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
+  used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
   removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
 };
 
 const NOT_INVITED: Refusal = {
   code: 'NOT_INVITED',
-  message: 'nothing shows that this peer was let into the group',
+  message: 'this peer has no proof of admission',
 };
 
 export class AdmissionControl {
+  readonly joinCodes = new JoinCodeIssuer();
   readonly #deps: AdmissionDeps;
   readonly #group: Group;
   readonly #roster: ReadonlyRoster;
-  /** Ordered by expiry. */
-  #codes: readonly IssuedJoinCode[] = [];
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
   /** Admissions in progress. */
   readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
@@ -149,18 +137,16 @@ export class AdmissionControl {
   }
 
   /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
-  get needsDevices(): boolean {
+  get requiresMultiDevice(): boolean {
     if (this.#roster.hasLinkedDevices) return true;
     const invites = [...this.#roster.invites.values()];
     return invites.some((one) => one.device !== undefined && isInviteUsable(one, wallNow()));
   }
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
-  keys(): readonly Uint8Array[] {
-    this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
+  knockKeys(): readonly Uint8Array[] {
     const former = this.#group.roots.fork?.former ?? [];
-    const codes = this.#codes.map(({ knock }) => knock);
-    return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
+    return [this.#group.id, ...this.joinCodes.knockKeys(), ...former.map(({ id }) => id)];
   }
 
   /**
@@ -173,7 +159,7 @@ export class AdmissionControl {
     // If both sides have forked, the one with the lower group id makes the offer.
     const isFirst = roots.fork !== null && compareBytes(id, theirs) < 0;
     if (!isFormer && !isFirst) return null;
-    const message = 'the group has gone on without this peer, which may come along';
+    const message = 'the group has forked without this peer, which may join the fork';
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
 
@@ -207,21 +193,6 @@ export class AdmissionControl {
     const finalSeq = this.#roster.isFinalMember(who) ? (seq ?? 0) : 0;
     const { roots } = this.#group;
     return { kind: 'member', roots, seq: finalSeq, inviteChain, ...(voucher && { voucher }) };
-  }
-
-  /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
-  async makeJoinCode(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
-    const code = createJoinCode();
-    const { knock, privateKey } = await deriveJoinCodeKeys(parseJoinCode(code) as string);
-    const terms = {
-      key: identityFromPrivateKey(privateKey).publicKey,
-      until: wallNow() + JOIN_CODE_MS,
-      uses: 1,
-    };
-    const signature = maker.sign(inviteSignedBytes(terms));
-    const invite = { maker: maker.publicKey, ...terms, signature };
-    this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
-    return { key: terms.key, code, until: terms.until };
   }
 
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
@@ -303,7 +274,7 @@ export class AdmissionControl {
 
   /**
    * Authorises a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
-   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link impostors} later
+   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link takeImpostors} later
    * reports the false claims.
    */
   #authoriseUnconfirmed(
@@ -326,7 +297,7 @@ export class AdmissionControl {
    * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
    * while. Poll it; each peer is returned once. `now` is monotonic.
    */
-  impostors(now: number): readonly PeerKey[] {
+  takeImpostors(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#upToDateSince = null;
@@ -347,9 +318,9 @@ export class AdmissionControl {
       case 'invited':
         return credentials.admission.who === key ? credentials.admission : null;
       case 'join-code': {
-        const code = this.#codes.find((one) => bytesEqual(one.knock, knock));
-        if (code === undefined) return null;
-        return { invite: code.ticket.invite, who: key, signature: credentials.signature };
+        const invite = this.joinCodes.inviteFor(knock);
+        if (invite === null) return null;
+        return { invite, who: key, signature: credentials.signature };
       }
     }
   }

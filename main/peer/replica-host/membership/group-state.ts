@@ -264,7 +264,7 @@ export class GroupState {
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
   knockKeys(): Promise<readonly Uint8Array[]> {
     const admission = this.#admission;
-    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.keys());
+    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.knockKeys());
   }
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
@@ -294,7 +294,7 @@ export class GroupState {
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
-    if (!isOld || this.#admission?.needsDevices !== true) {
+    if (!isOld || this.#admission?.requiresMultiDevice !== true) {
       this.#outdated.delete(key);
       return;
     }
