@@ -4,7 +4,7 @@ import type { Capabilities } from './ipc/capabilities.ts';
 import {
   isAdmittedMember,
   isCurrentMember,
-  type MemberEntry,
+  type MemberDevice,
   type PeerStatus,
   type PersonKey,
 } from './model.ts';
@@ -13,7 +13,7 @@ import { devicesOf, personsOf, selfOf } from './persons.ts';
 /** The other person in a direct chat, also after leaving it; null until one has joined. */
 export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
-): MemberEntry | null {
+): MemberDevice | null {
   const self = selfOf(chat);
   return personsOf(chat.members).find((one) => one.key !== self && isAdmittedMember(one)) ?? null;
 }
@@ -21,7 +21,7 @@ export function partnerOf(
 export function currentDevicesOf(
   person: PersonKey,
   { members }: Pick<PeerStatus, 'members'>,
-): readonly MemberEntry[] {
+): readonly MemberDevice[] {
   return devicesOf(person, members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasFeature, membersWithout } from './features.ts';
-import type { MemberEntry } from './model.ts';
+import type { MemberDevice } from './model.ts';
 
 const member = { id: 1, key: 'a', name: 'Ada', address: '', voter: true };
 
@@ -13,7 +13,7 @@ test('a feature is identified by its bit number, up to the highest', () => {
 });
 
 test('lists the members whose apps lack a feature, except former members', () => {
-  const members: readonly MemberEntry[] = [
+  const members: readonly MemberDevice[] = [
     { ...member, name: 'has it', features: 4 },
     { ...member, name: 'has another one', features: 2 },
     { ...member, name: 'has the first release', voter: false },

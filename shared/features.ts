@@ -2,7 +2,7 @@
  * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
  * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
-import { isAdmittedMember, type MemberEntry } from './model.ts';
+import { isAdmittedMember, type MemberDevice } from './model.ts';
 
 /** A bit set of the features that an app supports. */
 export type Features = number;
@@ -88,8 +88,8 @@ export function hasFeature(features: Features, feature: number): boolean {
 /** The members, online or offline, whose apps lack a feature. */
 export function membersWithout(
   feature: number,
-  members: readonly MemberEntry[],
-): readonly MemberEntry[] {
+  members: readonly MemberDevice[],
+): readonly MemberDevice[] {
   return members.filter(
     (member) =>
       isAdmittedMember(member) &&

@@ -156,7 +156,7 @@ export interface PeerView {
 }
 
 /** One device of a member, online or offline. `name` and `since` are those of its person. */
-export interface MemberEntry extends MemberView {
+export interface MemberDevice extends MemberView {
   /** The owner of a linked device; absent for a person's first device. */
   readonly person?: PersonKey;
   /** The device whose invite has linked this one. */
@@ -201,7 +201,7 @@ export interface MemberEntry extends MemberView {
 }
 
 /** Whether the member was admitted and has not been removed. */
-export function isAdmittedMember({ removed, uninvited }: MemberEntry): boolean {
+export function isAdmittedMember({ removed, uninvited }: MemberDevice): boolean {
   return removed !== true && uninvited !== true;
 }
 
@@ -211,7 +211,7 @@ export function isLive(peer: Pick<PeerView, 'connected' | 'suspected'>): boolean
 }
 
 /** Whether the member has neither left permanently nor been removed. */
-export function isCurrentMember({ departed, removed }: MemberEntry): boolean {
+export function isCurrentMember({ departed, removed }: MemberDevice): boolean {
   return departed !== true && removed !== true;
 }
 
@@ -243,7 +243,7 @@ export interface ReplicaStatus {
   readonly pending: number;
   readonly peers: readonly PeerView[];
   /** All admitted members, sorted by id. */
-  readonly members: readonly MemberEntry[];
+  readonly members: readonly MemberDevice[];
   /** This peer's final history differs from the group's, and it has stopped. */
   readonly diverged: boolean;
   /** Catch-up progress: the seq reached and the target; null if the peer is not catching up. */

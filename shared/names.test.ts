@@ -1,9 +1,9 @@
 /** Mentions and the disambiguation of display names. */
 import { expect, test } from 'vitest';
-import { APP_FOUNDER_ID, type MemberEntry } from './model.ts';
+import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
 import { displayNamesOf, mentionCandidates, mentionsIn, windowNamesOf } from './names.ts';
 
-const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberEntry => {
+const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
   return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
 });
 
@@ -43,7 +43,7 @@ test.each<[string, readonly (readonly [string, string | null])[]]>([
 });
 
 /** Members with these names, each with its name as the key. */
-function called(...names: readonly string[]): readonly MemberEntry[] {
+function called(...names: readonly string[]): readonly MemberDevice[] {
   return names.map((name, i) => ({ id: i + 1, key: name, name, address: '', voter: true }));
 }
 
@@ -95,7 +95,7 @@ test('among confusable names, the member who has held one longest keeps it', () 
     ['Ann (2)', 7],
     ['', 1],
   ] as const;
-  const people = given.map(([name, since], i): MemberEntry => {
+  const people = given.map(([name, since], i): MemberDevice => {
     const base = { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
     return since === undefined ? base : { ...base, since };
   });
@@ -120,7 +120,7 @@ test('a window tells equal names apart by typed ids, and both spellings mention 
 });
 
 test('a name that imitates an id gives no two members the same name in a window', () => {
-  const people = ['Ann', 'Ann (id 3)', 'Ann', 'Ann (id 3)'].map((name, i): MemberEntry => {
+  const people = ['Ann', 'Ann (id 3)', 'Ann', 'Ann (id 3)'].map((name, i): MemberDevice => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
   });
   expect(new Set(windowNamesOf(people).values()).size).toBe(4);
@@ -128,7 +128,7 @@ test('a name that imitates an id gives no two members the same name in a window'
 
 /** The display name of the later of two members. */
 function besides(first: string, second: string): string | undefined {
-  const people = [first, second].map((name, i): MemberEntry => {
+  const people = [first, second].map((name, i): MemberDevice => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
   });
   return displayNamesOf(people).get('key 2');
@@ -150,7 +150,7 @@ test.each([
 });
 
 test('the number of a namesake cannot be imitated', () => {
-  const people = ['Ann', 'Ann (\u{1d7d0})', 'Ann'].map((name, i): MemberEntry => {
+  const people = ['Ann', 'Ann (\u{1d7d0})', 'Ann'].map((name, i): MemberDevice => {
     return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true, since: i };
   });
   expect(displayNamesOf(people).get('key 3')).toBe('Ann (3)');

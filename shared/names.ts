@@ -5,7 +5,7 @@ import { skeletonOf } from './confusables.ts';
 import {
   APP_FOUNDER_ID,
   isCurrentMember,
-  type MemberEntry,
+  type MemberDevice,
   type MemberView,
   type Mention,
   type PersonKey,
@@ -33,19 +33,19 @@ export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string
 }
 
 /** Whether users have typed the group's ids. Ids that the app has drawn at random mean nothing to the user. */
-export function hasTypedIds({ members }: { readonly members: readonly MemberEntry[] }): boolean {
+export function hasTypedIds({ members }: { readonly members: readonly MemberDevice[] }): boolean {
   return !members.some(({ id }) => id === APP_FOUNDER_ID);
 }
 
 /** Cached per member list, because every row needs the names and there may be many members. */
-const namesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
+const namesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<PersonKey, string>>();
 
 /**
  * Unique display names: “Ann”, and “Ann (2)” for the next member with a confusable name. The member who has held a name
  * longest keeps it, so a later one cannot take it over and all peers show the same names. A linked device's key
  * gives the name of its person.
  */
-export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
+export function displayNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
   const cached = namesCache.get(members);
   if (cached !== undefined) return cached;
   /** Count per skeleton, to avoid a search: there may be many namesakes, and this runs for every status. */
@@ -64,13 +64,13 @@ export function displayNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Per
 }
 
 /** Cache of {@link windowNamesOf}, per member list. */
-const windowNamesCache = new WeakMap<readonly MemberEntry[], ReadonlyMap<PersonKey, string>>();
+const windowNamesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<PersonKey, string>>();
 
 /**
  * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so a namesake is
  * “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
  */
-export function windowNamesOf(members: readonly MemberEntry[]): ReadonlyMap<PersonKey, string> {
+export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
   const cached = windowNamesCache.get(members);
   if (cached !== undefined) return cached;
   if (!hasTypedIds({ members })) return displayNamesOf(members);
@@ -85,11 +85,11 @@ export function windowNamesOf(members: readonly MemberEntry[]): ReadonlyMap<Pers
 
 /** Names each person by seniority. `freeName` must return a name that is not taken. */
 function uniqueNames(
-  members: readonly MemberEntry[],
-  freeName: (member: MemberEntry, isTaken: (name: string) => boolean) => string,
+  members: readonly MemberDevice[],
+  freeName: (member: MemberDevice, isTaken: (name: string) => boolean) => string,
 ): ReadonlyMap<PersonKey, string> {
-  const sinceOf = ({ since }: MemberEntry): number => since ?? Number.MAX_SAFE_INTEGER;
-  const timeOf = ({ admittedAt }: MemberEntry): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
+  const sinceOf = ({ since }: MemberDevice): number => since ?? Number.MAX_SAFE_INTEGER;
+  const timeOf = ({ admittedAt }: MemberDevice): number => admittedAt ?? Number.MAX_SAFE_INTEGER;
   const byAge = personsOf(members).toSorted(
     (a, b) => sinceOf(a) - sinceOf(b) || timeOf(a) - timeOf(b) || (a.key < b.key ? -1 : 1),
   );
@@ -108,10 +108,10 @@ function uniqueNames(
 }
 
 /** Cache of {@link namesakesIn}, per member list. */
-const namesakesCache = new WeakMap<readonly MemberEntry[], ReadonlySet<PersonKey>>();
+const namesakesCache = new WeakMap<readonly MemberDevice[], ReadonlySet<PersonKey>>();
 
 /** The members whose name equals, or is confusable with, another member's. Former members are ignored. */
-export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<PersonKey> {
+export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<PersonKey> {
   const cached = namesakesCache.get(members);
   if (cached !== undefined) return cached;
   const bySkeleton = new Map<string, PersonKey[]>();
@@ -126,7 +126,7 @@ export function namesakesIn(members: readonly MemberEntry[]): ReadonlySet<Person
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */
 export function mentionCandidates(
-  members: readonly MemberEntry[],
+  members: readonly MemberDevice[],
   namesOf: typeof displayNamesOf = windowNamesOf,
 ): readonly Mention[] {
   const names = [...namesOf(members)].filter(([key]) => personOf(key, members) === key);
@@ -147,7 +147,7 @@ const MENTION_START = new RegExp(`${REFERENCE_START}@`, 'gu');
  * The mentions in a text: an `@` followed by a whole name. Case and accents matter only between members whose names
  * differ in nothing else. Quotes, code and URLs contain no mentions.
  */
-export function mentionsIn(text: string, members: readonly MemberEntry[]): readonly Mention[] {
+export function mentionsIn(text: string, members: readonly MemberDevice[]): readonly Mention[] {
   // Longest name first, so that "Ben Okafor" does not match as "Ben".
   const names = [windowNamesOf, displayNamesOf]
     .flatMap((namesOf) => mentionCandidates(members, namesOf))
@@ -202,6 +202,6 @@ function endsAt(text: string, at: number): boolean {
 }
 
 /** The name of a peer whose user has chosen none. */
-export function defaultNameOf(id: MemberEntry['id']): string {
+export function defaultNameOf(id: MemberDevice['id']): string {
   return `peer_${id}`;
 }

@@ -1,7 +1,7 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
   isCurrentMember,
-  type MemberEntry,
+  type MemberDevice,
   type PeerStatus,
   type PeerId,
   type PeerKey,
@@ -9,23 +9,23 @@ import {
 } from './model.ts';
 
 /** The person that a member entry or a peer's status belongs to: `person` for a linked device, otherwise the device's own key. */
-export function selfOf({ key, person }: Pick<MemberEntry, 'key' | 'person'>): PersonKey {
+export function selfOf({ key, person }: Pick<MemberDevice, 'key' | 'person'>): PersonKey {
   return person ?? key;
 }
 
 interface Index {
   readonly owners: ReadonlyMap<PeerKey, PersonKey>;
-  readonly devices: ReadonlyMap<PersonKey, readonly MemberEntry[]>;
-  readonly persons: readonly MemberEntry[];
+  readonly devices: ReadonlyMap<PersonKey, readonly MemberDevice[]>;
+  readonly persons: readonly MemberDevice[];
 }
 
 /** Cached per member list, because every row asks and there may be many members. */
-const indexes = new WeakMap<readonly MemberEntry[], Index>();
+const indexes = new WeakMap<readonly MemberDevice[], Index>();
 
-function indexOf(members: readonly MemberEntry[]): Index {
+function indexOf(members: readonly MemberDevice[]): Index {
   const known = indexes.get(members);
   if (known !== undefined) return known;
-  const devices = new Map<PersonKey, MemberEntry[]>();
+  const devices = new Map<PersonKey, MemberDevice[]>();
   for (const member of members) {
     const own = devices.get(selfOf(member));
     if (own === undefined) devices.set(selfOf(member), [member]);
@@ -38,25 +38,25 @@ function indexOf(members: readonly MemberEntry[]): Index {
 }
 
 /** The person who owns a device; the key itself if it is a person's, or unknown. */
-export function personOf(key: PeerKey, members: readonly MemberEntry[]): PersonKey {
+export function personOf(key: PeerKey, members: readonly MemberDevice[]): PersonKey {
   return indexOf(members).owners.get(key) ?? key;
 }
 
 /** All devices of a person, also those that are retired or have left. */
 export function devicesOf(
   person: PersonKey,
-  members: readonly MemberEntry[],
-): readonly MemberEntry[] {
+  members: readonly MemberDevice[],
+): readonly MemberDevice[] {
   return indexOf(members).devices.get(person) ?? [];
 }
 
 /** One entry for each person, with the person's key. Its id and address are those of one current device, if there is any. */
-export function personsOf(members: readonly MemberEntry[]): readonly MemberEntry[] {
+export function personsOf(members: readonly MemberDevice[]): readonly MemberDevice[] {
   return indexOf(members).persons;
 }
 
 /** A person whose devices are all retired is still a member, since a recovery file can bring them back. */
-function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
+function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
   const current = devices.filter(isCurrentMember);
@@ -64,10 +64,10 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
     current.find(({ learner }) => learner !== true) ??
     current[0] ??
     devices.find(({ retired }) => retired !== true);
-  const { address, admittedAt, id, invitedBy, name, since } = shown ?? (devices[0] as MemberEntry);
+  const { address, admittedAt, id, invitedBy, name, since } = shown ?? (devices[0] as MemberDevice);
   const { admin, departed, learner, removed, removedBy } = shown ?? {};
   const { admitted, invitedWith, joined } = first ?? {};
-  const { colour, picture } = shown ?? (devices[0] as MemberEntry);
+  const { colour, picture } = shown ?? (devices[0] as MemberDevice);
   const known = {
     colour,
     picture,
@@ -99,7 +99,7 @@ function merged(key: PersonKey, devices: readonly MemberEntry[]): MemberEntry {
  * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
  * names, and until then most likely to the one seen last.
  */
-export function memberWithId({ members }: PeerStatus, id: PeerId): MemberEntry | undefined {
+export function memberWithId({ members }: PeerStatus, id: PeerId): MemberDevice | undefined {
   const holders = members.filter((member) => member.id === id);
   return holders.find(({ voter }) => voter) ?? holders.at(-1);
 }

@@ -139,6 +139,6 @@ test('the documented events and fields are the emitted ones', async () => {
 
   const members = named('status').flatMap((status) => ('members' in status ? status.members : []));
   expect(sorted(fieldsUnder('Members'))).toEqual(
-    sorted(keysOf(members as object[]), optionalFieldsOf('MemberEntry')),
+    sorted(keysOf(members as object[]), optionalFieldsOf('MemberDevice')),
   );
 });

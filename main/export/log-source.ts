@@ -6,7 +6,7 @@ import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
 import type {
-  MemberEntry,
+  MemberDevice,
   MemberView,
   PeerKey,
   PendingMessage,
@@ -193,7 +193,7 @@ class MembersFromLog {
   }
 
   get names(): ExportSource['names'] {
-    const members = [...this.#members.values()].map((member): MemberEntry => {
+    const members = [...this.#members.values()].map((member): MemberDevice => {
       const person = this.#roster.personOf(member.key);
       const first = this.#members.get(person) ?? member;
       const name = this.#pendingNames.get(person) ?? this.#state.nameOf(person) ?? first.name;

@@ -6,7 +6,7 @@ import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
   isCurrentMember,
   isLive,
-  type MemberEntry,
+  type MemberDevice,
   type PeerId,
   type PeerKey,
   type PeerStatus,
@@ -109,7 +109,7 @@ export function readPositionOf(
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */
-export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberEntry | undefined {
+export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberDevice | undefined {
   const members = status?.members ?? [];
   const person = personOf(key, members);
   return personsOf(members).find((one) => one.key === person);
@@ -308,7 +308,7 @@ export function lostVoters(
     return now - (status.mailbox.withoutQuorumSince ?? now) >= WITHOUT_QUORUM_MS ? names : [];
   // This peer cannot know about absences from before it joined.
   const joinedAt = selectedGroup(app)?.joinedAt ?? now;
-  const isGone = ({ heard, key }: MemberEntry): boolean => {
+  const isGone = ({ heard, key }: MemberDevice): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
     return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= LOST_MS;
   };

@@ -12,7 +12,7 @@ export interface Capabilities {
   readonly retention: Retention;
   /** `startGroup`, and forking with `forkGroup`. */
   readonly startsGroups: boolean;
-  /** Accepts connections: addresses and ports, joining by address, join codes, `runDiagnostics`, `reachAnywhere`. */
+  /** Accepts connections: addresses and ports, joining by address, join codes, `runDiagnostics`, `setNatTraversal`. */
   readonly listens: boolean;
   /** Local discovery, and its setting. */
   readonly discovers: boolean;

@@ -129,9 +129,9 @@ export const GROUP_REQUESTS = {
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
   dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
   /** Reopens the group listening on all interfaces. The choice persists. */
-  listenEverywhere: inGroup({}, formOutcome<null>),
+  listenOnAllInterfaces: inGroup({}, formOutcome<null>),
   /** Reopens the group with access over the internet on or off. The choice persists. */
-  reachAnywhere: inGroup({ isOn: v.boolean() }, formOutcome<null>),
+  setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
   runDiagnostics: inGroup({}, orNone<Finding>),
   /**
@@ -392,11 +392,11 @@ export const QUERY_REQUESTS = {
 /** Sending and downloading attachments in an open group; handled by main/peer/groups/open/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
-  beginFile: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
+  beginFileImport: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
   /** Appends bytes to the import. The renderer sends content, never a path. */
-  addToFile: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
+  appendToFileImport: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
   /** Discards the import. */
-  dropFile: inGroup({}, done),
+  discardFileImport: inGroup({}, done),
   /** Sends a message with the imported file, as a reply to `replyTo` unless that is null. */
   sendFile: inGroup(
     {

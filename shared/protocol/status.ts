@@ -1,5 +1,5 @@
 /** Derives a replica's public status, as plain data, from its state on demand. */
-import type { ReplicaStatus, PeerView, Role, MemberEntry, Takeover } from '../model.ts';
+import type { ReplicaStatus, PeerView, Role, MemberDevice, Takeover } from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
 import type { PeerState } from './peers.ts';
@@ -92,7 +92,7 @@ function viewOf(peer: PeerState, now: number): PeerView {
 }
 
 /** All known peers, learners and current voters, each under its current id. */
-function membersOf(s: ReplicaState): readonly MemberEntry[] {
+function membersOf(s: ReplicaState): readonly MemberDevice[] {
   const voters = newestVoterSet(s)?.voters ?? [];
   const members = new Map<PeerKey, Member>([[s.self.key, s.self]]);
   for (const { member } of s.learners.values()) {
@@ -102,7 +102,7 @@ function membersOf(s: ReplicaState): readonly MemberEntry[] {
   for (const voter of voters) members.set(voter.key, voter);
   const counted = new Set(voters.map(({ key }) => key));
   return [...members.values()]
-    .map((member): MemberEntry => ({ ...member, voter: counted.has(member.key) }))
+    .map((member): MemberDevice => ({ ...member, voter: counted.has(member.key) }))
     .sort((a, b) => a.id - b.id);
 }
 

@@ -4,7 +4,7 @@
  * as well, so that a group without a quorum sees changes at once.
  */
 import type { Features } from '../features.ts';
-import type { MemberEntry, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
 import { type IsSigned, payloadOf } from './payload.ts';
@@ -113,7 +113,7 @@ export class GroupProfile {
   }
 
   /** The sort key among members with the same name. A learner may have neither vote nor name record, so its admission counts. */
-  seniorityOf(person: PersonKey): Pick<MemberEntry, 'admittedAt' | 'since'> {
+  seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'since'> {
     const { seq = null, voucher = null } = this.#persons()?.admittedDevices.get(person) ?? {};
     const since = this.sinceOf(person) ?? seq;
     if (since !== null) return { since };

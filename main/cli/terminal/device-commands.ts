@@ -1,5 +1,5 @@
 /** The terminal's commands for the user's other devices. */
-import { isCurrentMember, type MemberEntry } from '../../../shared/model.ts';
+import { isCurrentMember, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, type SlashCommandTable, usageError } from './command.ts';
@@ -29,7 +29,7 @@ async function link(peer: Peer): Promise<Lines> {
   return [printable(`${made.value.link}\n-- for --device-link. ${warning}`)];
 }
 
-function describe(device: MemberEntry, self: string): string {
+function describe(device: MemberDevice, self: string): string {
   const { address, id, key, linkedAt, retired } = device;
   const facts = [
     key === self ? 'this one' : address || 'a browser',

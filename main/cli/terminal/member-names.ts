@@ -1,5 +1,5 @@
 /** Display names of the members, by peer id and by public key, sanitised for the terminal. */
-import type { MemberEntry, MemberView, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { MemberDevice, MemberView, PeerId, PeerKey } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 
@@ -8,7 +8,7 @@ export class TerminalNames {
   readonly #ids = new Map<PeerKey, PeerId>();
 
   /** Takes the current names from the peer's status. */
-  update(members: readonly MemberEntry[]): void {
+  update(members: readonly MemberDevice[]): void {
     const names = namesAtTerminal(members);
     this.#set(members.map((one) => ({ ...one, name: names.get(one.key) ?? one.name })));
   }

@@ -1,6 +1,6 @@
 /** Resolving a command's argument to a member: an ambiguous name must never remove the wrong person. */
 import { expect, test } from 'vitest';
-import type { MemberEntry } from '../../../shared/model.ts';
+import type { MemberDevice } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -18,7 +18,7 @@ test.each([
   ['Cleo', null, '!! nobody here is called Cleo [BAD_COMMAND]'],
 ])('/remove %s', async (asked, removed, said) => {
   // The second peer had the name first.
-  const members = [1, 2].map((id): MemberEntry => {
+  const members = [1, 2].map((id): MemberDevice => {
     return { id, key: keyOf(id), name: 'Ben', address: '', voter: true, since: 10 - id };
   });
   const gone: string[] = [];

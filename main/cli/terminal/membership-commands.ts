@@ -1,6 +1,6 @@
 /** The terminal's commands for invites and members. */
 import { HOUR_MS } from '../../../shared/durations.ts';
-import type { InviteView, MemberEntry } from '../../../shared/model.ts';
+import type { InviteView, MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
@@ -80,7 +80,7 @@ function listInvites(peer: Peer): Lines {
   return [lines.length === 0 ? '-- nobody has made an invite yet' : printable(lines.join('\n'))];
 }
 
-function describe(one: InviteView, members: readonly MemberEntry[]): string {
+function describe(one: InviteView, members: readonly MemberDevice[]): string {
   const maker = members.find(({ key }) => key === one.maker)?.name ?? 'somebody';
   const uses = one.uses === 0 ? 'any number' : String(one.uses);
   const until = one.until === 0 ? 'for ever' : `until ${new Date(one.until).toISOString()}`;
@@ -96,7 +96,7 @@ function describe(one: InviteView, members: readonly MemberEntry[]): string {
 async function changeMember(peer: Peer, asked: string, command: string): Promise<Lines> {
   const { members } = peer.status();
   const names = namesAtTerminal(members);
-  const shown = ({ key, name }: MemberEntry): string => names.get(key) ?? name;
+  const shown = ({ key, name }: MemberDevice): string => names.get(key) ?? name;
   const found = personsOf(members).filter((one) => {
     const ids = devicesOf(one.key, members).map(({ id }) => String(id));
     return one.removed !== true && [one.name, shown(one), ...ids].includes(asked);

@@ -1,5 +1,5 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
-import type { MemberEntry, PeerStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
+import type { MemberDevice, PeerStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { defaultNameOf, displayNamesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 
@@ -42,7 +42,7 @@ export function peerLines(status: PeerStatus): readonly string[] {
  * Display names. As in the app, a duplicate name gets a suffix: “Ben (2)”. The names are not sanitised yet; pass them
  * through {@link printable}.
  */
-export function namesAtTerminal(members: readonly MemberEntry[]): ReadonlyMap<PeerKey, string> {
+export function namesAtTerminal(members: readonly MemberDevice[]): ReadonlyMap<PeerKey, string> {
   const displayNames = displayNamesOf(members);
   return new Map(
     members.map((member) => {

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type {
   Hiding,
-  MemberEntry,
+  MemberDevice,
   MessageId,
   PeerStatus,
   SendOutcome,
@@ -151,7 +151,7 @@ function final(n: number, text = `text ${n}`): Entry[] {
 }
 
 test('a member cannot impersonate another by taking their name', () => {
-  const [ann, ben] = status.members as [MemberEntry, MemberEntry];
+  const [ann, ben] = status.members as [MemberDevice, MemberDevice];
   show({
     members: [
       { ...ann, since: 1 },

@@ -2,7 +2,7 @@
 import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
-import { type MemberEntry, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
+import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
@@ -72,7 +72,7 @@ export class InfoDirectory {
     };
   }
 
-  #describe(member: MemberEntry): MemberEntry {
+  #describe(member: MemberDevice): MemberDevice {
     const { roster } = this.#deps.group;
     if (roster === undefined) return member;
     const who = roster.personOf(member.key);

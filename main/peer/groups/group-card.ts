@@ -12,7 +12,7 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
-import { isAdmittedMember, type MemberEntry, type PeerStatus } from '../../../shared/model.ts';
+import { isAdmittedMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { Conversation, MessageSummary } from './conversation.ts';
@@ -95,7 +95,7 @@ function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
 }
 
 /** The user's own member entry; null before admission. */
-export function ownMemberOf({ key, members }: PeerStatus): MemberEntry | null {
+export function ownMemberOf({ key, members }: PeerStatus): MemberDevice | null {
   return members.find((member) => member.key === key) ?? null;
 }
 

@@ -327,14 +327,16 @@ export class GroupSession implements GroupHandlers {
         ? this.#status?.anywhere === 'off'
         : this.phase.kind === 'open' && isLoopbackHost(this.phase.self);
     if (!isUnreachable) return Promise.resolve(ok(null));
-    return reach === 'elsewhere' ? this.reachAnywhere({ isOn: true }) : this.listenEverywhere();
+    return reach === 'elsewhere'
+      ? this.setNatTraversal({ isOn: true })
+      : this.listenOnAllInterfaces();
   }
 
-  listenEverywhere(): Promise<Result<null, FormError>> {
+  listenOnAllInterfaces(): Promise<Result<null, FormError>> {
     return this.opener.reopen({ host: ALL_INTERFACES });
   }
 
-  reachAnywhere({ isOn }: GroupArgs<'reachAnywhere'>): Promise<Result<null, FormError>> {
+  setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Result<null, FormError>> {
     return this.opener.reopen({ anywhere: isOn });
   }
 

@@ -17,7 +17,7 @@ async function attach(content: string) {
   fireEvent.change(document.querySelector('input[type=file]') as Element, { target: { files } });
   return {
     enter: () => fireEvent.keyDown(field, { key: 'Enter' }),
-    isBegun: () => fake.requests.some(({ name }) => name === 'beginFile'),
+    isBegun: () => fake.requests.some(({ name }) => name === 'beginFileImport'),
   };
 }
 

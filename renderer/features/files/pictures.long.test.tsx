@@ -152,7 +152,7 @@ const send = () => fireEvent.click(screen.getByRole('button', { name: t.composer
 test('files and caption show together while they are sent, and return to the draft if that fails', async () => {
   const { fake, show } = onPhone(['']);
   const begun = deferred<unknown>();
-  Object.assign(fake.bridge, { beginFile: () => begun.promise });
+  Object.assign(fake.bridge, { beginFileImport: () => begun.promise });
   show();
   const field = await attach([new File(['a'], 'a.txt'), new File(['b'], 'b.txt')]);
   send();

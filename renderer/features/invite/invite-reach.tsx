@@ -30,14 +30,14 @@ export function InviteInProgress({ reach }: { readonly reach: InviteReach | null
 
 /** Switch for joining over the internet, with a note on what it reveals about this computer. */
 export function InternetJoinToggle() {
-  const { reachAnywhere } = useActions();
+  const { setNatTraversal } = useActions();
   const reachability = useChat((state) => state.status?.anywhere ?? 'off');
   const [asked, setAsked] = useState<boolean | null>(null);
   const [error, setError] = useState('');
 
   async function ask(isOn: boolean): Promise<void> {
     setAsked(isOn);
-    const answer = await reachAnywhere({ isOn });
+    const answer = await setNatTraversal({ isOn });
     setAsked(null);
     setError(answer.ok ? '' : answer.error.message);
   }

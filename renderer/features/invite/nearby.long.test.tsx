@@ -125,6 +125,6 @@ test('diagnostics name each problem and offer its remedy', async () => {
   await userEvent.click(screen.getByText('Details', { selector: 'summary' }));
   await screen.findByText('Addresses that were tried: 10.0.0.5:6001, 172.17.0.1:6001');
   await press('Let other computers in');
-  expect(asked(fake, 'listenEverywhere')).toEqual([{ group: 'here' }]);
+  expect(asked(fake, 'listenOnAllInterfaces')).toEqual([{ group: 'here' }]);
   expect(asked(fake, 'runDiagnostics')).toHaveLength(2);
 });

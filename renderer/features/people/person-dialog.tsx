@@ -1,7 +1,7 @@
 /** A member's profile: how they joined, their last message, their verification state, and admin actions. */
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { MemberEntry, PersonKey } from '../../../shared/model.ts';
+import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import {
   authorName,
   describeRoute,
@@ -73,7 +73,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   );
 }
 
-function Facts({ member, name }: { readonly member: MemberEntry; readonly name: string }) {
+function Facts({ member, name }: { readonly member: MemberDevice; readonly name: string }) {
   const { admin, invitedBy, key, uninvited } = member;
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(key));

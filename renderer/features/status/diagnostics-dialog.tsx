@@ -95,17 +95,19 @@ function FindingRemedy({
   readonly finding: Finding;
   readonly onDone: () => void;
 }) {
-  const { listenEverywhere, reachAnywhere } = useActions();
+  const { listenOnAllInterfaces, setNatTraversal } = useActions();
   switch (finding.kind) {
     case 'only-here':
-      return <Remedy label={t.invite.letIn} apply={() => listenEverywhere()} onDone={onDone} />;
+      return (
+        <Remedy label={t.invite.letIn} apply={() => listenOnAllInterfaces()} onDone={onDone} />
+      );
     case 'elsewhere-off':
       return (
         <>
           <p className="field-hint">{t.invite.anywhereHint}</p>
           <Remedy
             label={t.diagnostics.letElsewhere}
-            apply={() => reachAnywhere({ isOn: true })}
+            apply={() => setNatTraversal({ isOn: true })}
             onDone={onDone}
           />
         </>
@@ -121,7 +123,7 @@ function FindingRemedy({
 /** A button that applies a fix and reruns the test. */
 function Remedy(props: {
   readonly label: string;
-  readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenEverywhere']>;
+  readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenOnAllInterfaces']>;
   readonly onDone: () => void;
 }) {
   const [error, setError] = useState('');

@@ -363,14 +363,14 @@ export class DraftAttachments {
       isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
     const reduced = facts.media === 'picture' ? await reduce(file) : null;
-    const begun = await this.#requests.beginFile({ group, size: body.size });
+    const begun = await this.#requests.beginFileImport({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
       const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
-      const taken = await this.#requests.addToFile({ group, bytes });
+      const taken = await this.#requests.appendToFileImport({ group, bytes });
       if (!taken.ok) return taken;
       if (!this.#facts.has(id)) {
-        await this.#requests.dropFile({ group });
+        await this.#requests.discardFileImport({ group });
         return null;
       }
       this.#put(id, { taken: at + bytes.length });

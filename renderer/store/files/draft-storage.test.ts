@@ -32,13 +32,13 @@ test('a file over the limit is stored by name only, and restored as one to attac
   const asked = await open({ getDraftFiles: async () => [stored] });
   expect(await chat.actions.sendFiles({ text: 'Look', replyTo: null })).toBe('Look');
   expect(chat.store.getState().notice?.message).toBe(t.files.unreadable('trip.bin'));
-  expect(asked('beginFile')).toEqual([]);
+  expect(asked('beginFileImport')).toEqual([]);
   chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 
 test('the caption of an unfinished upload returns to the draft when the app quits', async () => {
-  const asked = await open({ beginFile: () => new Promise(() => undefined) });
+  const asked = await open({ beginFileImport: () => new Promise(() => undefined) });
   chat.actions.attachFiles([new File(['pegs'], 'list.txt')]);
   void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
   window.dispatchEvent(new Event('pagehide'));
@@ -47,7 +47,7 @@ test('the caption of an unfinished upload returns to the draft when the app quit
 
 test('a quit waits for the files that are being sent, and for no others', async () => {
   const begun = Promise.withResolvers<void>();
-  const asked = await open({ beginFile: () => begun.promise.then(() => ok(null)) });
+  const asked = await open({ beginFileImport: () => begun.promise.then(() => ok(null)) });
   const untilQuit = async () => {
     const detail: Promise<unknown>[] = [];
     window.dispatchEvent(new CustomEvent('beforequit', { detail }));

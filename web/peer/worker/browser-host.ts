@@ -52,7 +52,11 @@ const FIRST_SCREEN_MS = 2_000;
 const STATUS_POLL_MS = 1_000;
 
 /** Sending a file may go on, or even begin, while the page is hidden. */
-const FILE_STEPS: ReadonlySet<RequestName> = new Set(['beginFile', 'addToFile', 'sendFile']);
+const FILE_STEPS: ReadonlySet<RequestName> = new Set([
+  'beginFileImport',
+  'appendToFileImport',
+  'sendFile',
+]);
 
 const LOOPBACK = /^(?:http|ws):\/\/(?:localhost|127\.0\.0\.1):\d+$/;
 

@@ -5,7 +5,7 @@ import type { DeviceId, LeftOutGroup } from '../../../../shared/ipc/devices.ts';
 import {
   isCurrentMember,
   isLive,
-  type MemberEntry,
+  type MemberDevice,
   type PeerKey,
   type PeerStatus,
 } from '../../../../shared/model.ts';
@@ -19,7 +19,7 @@ import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
-export interface OwnMember extends MemberEntry {
+export interface OwnMember extends MemberDevice {
   /** The device's id; the member's key until the device is identified. */
   readonly device: DeviceId;
 }

@@ -1,6 +1,6 @@
 /** Joins the groups that another of the user's devices has offered. group-offers.ts is the sending side. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import type { MemberEntry, PersonKey } from '../../../../shared/model.ts';
+import type { MemberDevice, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -134,6 +134,6 @@ export class OfferedGroups {
   }
 }
 
-function joinedOf(person: PersonKey, members: readonly MemberEntry[]): number {
+function joinedOf(person: PersonKey, members: readonly MemberDevice[]): number {
   return Math.min(...devicesOf(person, members).map(({ joined = Infinity }) => joined));
 }

@@ -7,7 +7,7 @@
  * another device passes the offer on.
  */
 import type { DeviceId } from '../../../../shared/ipc/devices.ts';
-import { isCurrentMember, type MemberEntry, type PeerStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type MemberDevice, type PeerStatus } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
@@ -24,7 +24,7 @@ export interface Trust {
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
 interface Roster {
-  readonly own: readonly (MemberEntry & { readonly device: DeviceId })[];
+  readonly own: readonly (MemberDevice & { readonly device: DeviceId })[];
   readonly state: Pick<SharedGroup, 'offeredBy'>;
   readonly status: PeerStatus;
 }

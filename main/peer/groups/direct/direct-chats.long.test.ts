@@ -193,8 +193,8 @@ test.each([
     valueOf(await writeTo(app, group, to));
     await app.say(to, `from ${app.name}`);
     const { files } = app.group(to).open!;
-    valueOf(await files.beginFile({ size: 3 }));
-    valueOf(await files.addToFile({ bytes: Uint8Array.of(1, 2, 3) }));
+    valueOf(await files.beginFileImport({ size: 3 }));
+    valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(1, 2, 3) }));
     valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));
   }
   await ada.start();

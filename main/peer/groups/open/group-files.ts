@@ -23,8 +23,8 @@ export class GroupFiles implements FileHandlers {
     this.#peer = peer;
   }
 
-  async beginFile({ size }: GroupArgs<'beginFile'>): Promise<Result<null, PeerError>> {
-    await this.dropFile();
+  async beginFileImport({ size }: GroupArgs<'beginFileImport'>): Promise<Result<null, PeerError>> {
+    await this.discardFileImport();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return refusingOnError(async () => {
       const { files } = await this.#peer.whenRunning();
@@ -34,16 +34,16 @@ export class GroupFiles implements FileHandlers {
     });
   }
 
-  addToFile({ bytes }: GroupArgs<'addToFile'>): Promise<Result<null, PeerError>> {
+  appendToFileImport({ bytes }: GroupArgs<'appendToFileImport'>): Promise<Result<null, PeerError>> {
     return refusingOnError(async () => {
       const isTaken = await this.#import?.add(bytes);
       if (isTaken === true) return ok(null);
-      await this.dropFile();
+      await this.discardFileImport();
       return notReady(isTaken === false ? t.files.tooLarge : t.files.notTaken);
     });
   }
 
-  async dropFile(): Promise<null> {
+  async discardFileImport(): Promise<null> {
     const fileImport = this.#import;
     this.#import = null;
     // Leftovers are removed when the group is next opened.

@@ -224,7 +224,11 @@ export class GroupOpener {
     const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
-      Promise.all([openGroup?.files.dropFile(), peer.leave(how), attempt.conversation?.close()]),
+      Promise.all([
+        openGroup?.files.discardFileImport(),
+        peer.leave(how),
+        attempt.conversation?.close(),
+      ]),
       LEAVE_MAX_MS,
     );
     this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });

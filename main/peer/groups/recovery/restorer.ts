@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '../../../../shared/durations.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import { isCurrentMember, isLive, type MemberEntry } from '../../../../shared/model.ts';
+import { isCurrentMember, isLive, type MemberDevice } from '../../../../shared/model.ts';
 import { devicesOf, personOf, selfOf } from '../../../../shared/persons.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
@@ -158,10 +158,14 @@ async function newerGroupsIn(
 }
 
 /** A device counts as lost unless it descends from this device, or from a later restore of the same file. */
-function isLost(device: MemberEntry, self: MemberEntry, others: readonly MemberEntry[]): boolean {
+function isLost(
+  device: MemberDevice,
+  self: MemberDevice,
+  others: readonly MemberDevice[],
+): boolean {
   if (!isCurrentMember(device)) return false;
-  for (let at: MemberEntry | undefined = device; at !== undefined;) {
-    const { invitedWith, linkedAt = 0, linkedBy }: MemberEntry = at;
+  for (let at: MemberDevice | undefined = device; at !== undefined;) {
+    const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = at;
     if (linkedBy === self.key) return false;
     if (invitedWith === self.invitedWith) return linkedAt < (self.linkedAt ?? Infinity);
     at = others.find(({ key }) => key === linkedBy);

@@ -15,7 +15,10 @@ const NOTHING = new Uint8Array(0);
  */
 export function sealFrame(frame: Uint8Array): Uint8Array {
   const length = frame.length - HEADER_BYTES;
-  assert(length > 0 && length <= FRAME_BYTES_MAX, `the frame length ${length} is in range`);
+  assert(
+    length > 0 && length <= FRAME_BYTES_MAX,
+    `a frame of ${length} bytes is within the limits`,
+  );
   frame[0] = length >>> 24;
   frame[1] = length >>> 16;
   frame[2] = length >>> 8;

@@ -6,7 +6,7 @@ import {
   type InviteView,
   isCurrentMember,
   isInviteUsable,
-  type MemberEntry,
+  type MemberDevice,
   type PeerError,
   type PeerKey,
   type SendOutcome,
@@ -54,13 +54,13 @@ export interface Retiring {
 /** The devices and invites that stem from a device, and survive its retirement. */
 export interface DeviceDescendants {
   /** The current devices that it has linked, transitively, except this peer. */
-  readonly devices: readonly MemberEntry[];
+  readonly devices: readonly MemberDevice[];
   /** The open recovery invites that the device or its descendants have made, or joined with. */
   readonly invites: readonly InviteView[];
 }
 
 /** The error that names the members whose apps don't support linked devices; null if all apps do. */
-export function errorForOlderApps(members: readonly MemberEntry[]): PeerError | null {
+export function errorForOlderApps(members: readonly MemberDevice[]): PeerError | null {
   const names = displayNamesOf(members);
   const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
   if (older.length === 0) return null;

@@ -9,7 +9,7 @@ import {
   isAdmittedMember,
   isCurrentMember,
   type JoinCode,
-  type MemberEntry,
+  type MemberDevice,
   type PeerError,
   type InviteKey,
   type PersonKey,
@@ -271,7 +271,7 @@ export class MembershipCommands implements MembershipHandlers {
 }
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
-function peopleIn(members: readonly MemberEntry[], inviter: PersonKey): InvitePeople | null {
+function peopleIn(members: readonly MemberDevice[], inviter: PersonKey): InvitePeople | null {
   const persons = personsOf(members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
   const names = persons
     .filter(({ id, name }) => name !== defaultNameOf(id))

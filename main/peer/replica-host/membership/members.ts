@@ -9,7 +9,7 @@ import { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../../shared/mailbox/directory.ts';
 import {
   isLive,
-  type MemberEntry,
+  type MemberDevice,
   type PeerId,
   type PeerKey,
   type PeerView,
@@ -99,9 +99,9 @@ export class Members {
 
   /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */
   describe(
-    member: MemberEntry,
+    member: MemberDevice,
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
-  ): MemberEntry {
+  ): MemberDevice {
     const { id, key } = member;
     const person = this.#deps.group.personOf(key);
     const first = person === key ? member : members.find((one) => one.key === person);
@@ -166,7 +166,7 @@ export class Members {
     this.#deps.network.connections?.resetBackoff(ids);
   }
 
-  #deviceLinkOf(key: PeerKey): Pick<MemberEntry, 'person' | 'linkedBy' | 'linkedAt'> {
+  #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {
     const { group } = this.#deps;
     const person = group.personOf(key);
     if (person === key) return {};
@@ -179,7 +179,7 @@ export class Members {
   #membershipOf(
     key: PeerKey,
   ): Pick<
-    MemberEntry,
+    MemberDevice,
     | 'admin'
     | 'removed'
     | 'retired'
