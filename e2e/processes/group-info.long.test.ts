@@ -75,7 +75,7 @@ test('a program pins, describes and sets pictures beside both releases, and the 
   await Promise.all(older.map((peer) => peer.kill()));
   await ada.statusWhere('there is no quorum', ({ established }) => !established);
   expect(await ada.ask({ cmd: 'unpin', message })).toMatchObject({
-    message: expect.stringContaining('first release'),
+    message: expect.stringContaining('first Lockstep'),
   });
 });
 

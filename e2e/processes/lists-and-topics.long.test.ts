@@ -48,7 +48,7 @@ test('only authorised members change a list, and deleting it erases its options 
     'only its author adds options to a list',
     'only its author and admins can close a list',
     'that list has no option 4',
-    '"option" must be a whole number',
+    '"option" is a whole number',
     'a list has 1 to 100 options',
   ]);
   await says(1, { cmd: 'close-list', message });
@@ -72,7 +72,7 @@ test('only authorised members change a list, and deleting it erases its options 
   expect(isOnDisk('Zeppelin')).toBe(true);
   await says(2, { cmd: 'delete', message });
   await peer(1).until('the option is gone', () => !isOnDisk('Zeppelin'));
-  expect(await refusal(1, { cmd: 'result', message })).toBe('that message is not a list');
+  expect(await refusal(1, { cmd: 'result', message })).toBe('that message is no list');
 });
 
 function isOnDisk(words: string): boolean {
@@ -99,7 +99,7 @@ test('two members who open the same topic at once get one, and only authorised m
   expect(await refusal(3, { cmd: 'move', message: said[0], topic: 'Food' })).toBe(
     'only its author and admins can move a message',
   );
-  expect(await refusal(3, { cmd: 'send', text: '', topic: 'Food' })).toBe('the text is empty');
+  expect(await refusal(3, { cmd: 'send', text: '', topic: 'Food' })).toBe('there is no text in it');
   await says(1, { cmd: 'rename-topic', topic: 'trip', name: 'Lake' });
   await says(1, { cmd: 'close-topic', topic });
   expect(await refusal(2, { cmd: 'send', text: 'Too late', topic: 'lake' })).toBe(

@@ -38,7 +38,7 @@ export async function sendFileAt(
   try {
     return await sendCopy(peer, path, options, correlationId);
   } catch (error) {
-    return badCommandAsync(`cannot store a copy of ${path}: ${String(error)}`);
+    return badCommandAsync(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
   }
 }
 
@@ -111,8 +111,7 @@ async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promis
     const { size } = await file.stat();
     const read: ByteSource['read'] = async (from, length) => {
       const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, from);
-      if (bytesRead === 0 && from < size)
-        throw new Error('the file is shorter than its reported size');
+      if (bytesRead === 0 && from < size) throw new Error('it is shorter than its size says');
       return buffer.subarray(0, bytesRead);
     };
     return await use({ size, read });
@@ -129,7 +128,7 @@ export async function saveFileTo(
 ): Promise<string | null> {
   const state = peer.files.stateOf(message);
   if (state === null) return 'that message has no file';
-  if (state.here < state.size) return 'that file is not fully downloaded yet';
+  if (state.here < state.size) return 'not all of that file is here yet';
   const file = await open(path, 'wx').catch((error: unknown) => String(error));
   if (typeof file === 'string') return file;
   try {

@@ -73,7 +73,7 @@ function isReadable(): boolean {
 const REPLACEMENT = '\u{fffd}';
 
 const NOT_UTF8 =
-  'this line was ignored, because it is not UTF-8: set the terminal to UTF-8, then type it again';
+  'nothing was done with this line, because it is not UTF-8: set the terminal to UTF-8, then type it again';
 
 /** A terminal's input and output streams. */
 interface Screen {

@@ -144,12 +144,12 @@ test('tampering is detected', async () => {
   const lines = text.split('\n');
   const without = (at: number) => lines.toSpliced(at, 1).join('\n');
   const tries = [
-    [text.replace('I am.', 'I am not.'), 'The readable fields of #5 do not match its record.'],
+    [text.replace('I am.', 'I am not.'), 'What can be read at #5 is not what was recorded.'],
     [without(4), '#5 stands where #4 should.'],
     [text.replaceAll('"sentAt":1800000000000', '"sentAt":1800000000001'), 'The chain breaks at #1'],
     [lines.slice(0, 4).join('\n'), 'The file ends too early, after #3.'],
-    [`${lines.slice(0, 3).join('\n')}\n{}\n`, 'Entry #3 is malformed.'],
-    [text.replace('"entries"', '"note":"Ben pays.","entries"'), 'Data was inserted before #1.'],
+    [`${lines.slice(0, 3).join('\n')}\n{}\n`, 'What stands in the place of #3 is no entry.'],
+    [text.replace('"entries"', '"note":"Ben pays.","entries"'), 'Something was put in before #1.'],
     ['{"some":"file"}', 'This is no conversation'],
     ['', 'The file ends too early'],
   ] as const;

@@ -57,7 +57,7 @@ export class ExportVerifier {
 
   /** Returns an error message if the line is invalid. */
   #read(line: string): string | null {
-    if (this.#isComplete) return 'There is data after the end of the conversation.';
+    if (this.#isComplete) return 'Something stands behind the end of the conversation.';
     if (this.#signatures === null) return this.#begin(line);
     const hasComma = line.endsWith(',');
     if (line === EXPORT_LAST_LINE && (!this.#expectsEntry || this.#seq === 0)) {
@@ -68,7 +68,7 @@ export class ExportVerifier {
     const entry = this.#expectsEntry ? parseExportEntry(text) : null;
     this.#expectsEntry = hasComma;
     const expected = this.#seq + 1;
-    if (entry === null) return `Entry #${expected} is malformed.`;
+    if (entry === null) return `What stands in the place of #${expected} is no entry.`;
     if (entry.seq !== expected) return `#${entry.seq} stands where #${expected} should.`;
     const error = this.#errorIn(entry, text, this.#signatures);
     this.#seq = entry.seq;
@@ -80,7 +80,7 @@ export class ExportVerifier {
     const head = parseExportHeader(line);
     if (head === 'newer') return 'A newer Lockstep has written this file.';
     if (head === null) return 'This is no conversation that Lockstep has exported as JSON.';
-    if (line !== exportHeaderLine(head.group)) return 'Data was inserted before #1.';
+    if (line !== exportHeaderLine(head.group)) return 'Something was put in before #1.';
     const group = Buffer.from(head.group, 'hex');
     this.#signatures = new RecordVerifier(group);
     this.#authors = new LinkedAuthors(this.#signatures);
@@ -97,9 +97,9 @@ export class ExportVerifier {
     const line = escapeJsonControls(text);
     const person = this.#authors?.apply(entry) ?? null;
     if (exportEntryLine(entry, person) !== line && undecodedEntryLine(entry, person) !== line)
-      return `The readable fields of #${seq} do not match its record.`;
+      return `What can be read at #${seq} is not what was recorded.`;
     if (kind !== 'message') return null;
-    if (!signatures.isIntact(entry)) return `The content of #${seq} does not match its id.`;
+    if (!signatures.isIntact(entry)) return `The content of #${seq} does not belong to its id.`;
     this.#messages += 1;
     if (!signatures.isSignedByAuthor(entry)) this.#unsigned.push(seq);
     return null;

@@ -114,7 +114,7 @@ test('a text is formatted only on request', async () => {
   const refused = {
     event: 'error',
     code: 'BAD_COMMAND',
-    message: '"format" must be true or false',
+    message: '"format" is true or false',
   };
   expect(told).toEqual([
     ...[text, asSpoiler('he')].flatMap((stored) => [

@@ -192,9 +192,7 @@ export class ReadyDispatcher {
         return;
       case 'join-refused':
         if (!group.isBound)
-          lifecycle.fail(
-            fatalError(event.code, 'the leader refused to add this peer to the voter set'),
-          );
+          lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged': {
         const who = event.stopped ? 'This peer has stopped' : `Peer ${event.peer} is left out`;

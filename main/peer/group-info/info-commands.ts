@@ -65,7 +65,8 @@ const ADMINS_ONLY: Rejection = {
   reason: 'info-restricted',
 };
 const FIRST_RELEASE: Rejection = {
-  message: 'this change needs a quorum while a member runs the first release',
+  message:
+    'a member has the first Lockstep, which can not take this until messages are final again',
   reason: 'first-release',
 };
 export const BAD_PICTURE = `a picture is a JPEG, PNG or WebP file of at most ${PICTURE_BYTES_MAX / 1024} KiB and ${PICTURE_PIXELS_MAX} × ${PICTURE_PIXELS_MAX} pixels`;
@@ -185,7 +186,7 @@ export class InfoCommands implements GroupInfoHandlers {
       });
       return ok({ size: bytes.length, digest: await intake.end() });
     } catch (error) {
-      return badCommand(`cannot store a copy of the picture: ${String(error)}`);
+      return badCommand(`this computer’s disk takes no copy of the picture: ${String(error)}`);
     }
   }
 

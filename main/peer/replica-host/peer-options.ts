@@ -213,7 +213,7 @@ function invitationIn({
   const isAlone = invite === null && code === null;
   return isAlone
     ? parseDeviceLink(deviceLink)
-    : err('a device link cannot be combined with an invite link or a code');
+    : err('a device link goes with no invite link and no code');
 }
 
 function idPortOrNameError({ id, port, name, groupName = null }: PeerOptions): Rejection | null {

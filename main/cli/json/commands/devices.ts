@@ -13,7 +13,7 @@ import { stringField } from './fields.ts';
 export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
   return {
     'link-device': jsonCommand(
-      v.object({ recovery: v.optional(v.boolean('"recovery" must be true or false'), false) }),
+      v.object({ recovery: v.optional(v.boolean('"recovery" is true or false'), false) }),
       ({ recovery }, context) => {
         const made = context.peer.devices.makeInvite({ kind: recovery ? 'recovery' : 'link' });
         return replyWith('device-link', made, context);
@@ -28,7 +28,7 @@ export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
     retire: recordCommand(
       v.object({
         device: stringField('"retire" needs the key of a "device"'),
-        lost: v.optional(v.boolean('"lost" must be true or false'), false),
+        lost: v.optional(v.boolean('"lost" is true or false'), false),
       }),
       ({ device, lost }, { peer, correlationId }) =>
         peer.devices.retire({ device, isLost: lost }, correlationId),

@@ -22,7 +22,7 @@ export function stringField(error: string): v.GenericSchema<unknown, string> {
 
 /** The `on` field, true by default. */
 export function onField(
-  error = '"on" must be true or false',
+  error = '"on" is true or false',
 ): v.OptionalSchema<v.BooleanSchema<string>, true> {
   return v.optional(v.boolean(error), true);
 }
@@ -32,10 +32,10 @@ export function topicRefOf(peer: Peer, topic: string): TopicRef {
   return peer.status().topics?.some(({ id }) => id === topic) === true ? topic : { name: topic };
 }
 
-export const BAD_FORMAT = '"format" must be true or false';
+export const BAD_FORMAT = '"format" is true or false';
 
 // Error messages for `blockingCommand`, which prefixes them with the field's name.
 export const MISSING = 'is missing';
-const NO_ID = 'must be the id of a message';
+const NO_ID = 'is the id of a message';
 export const message = v.pipe(v.string(NO_ID), v.regex(MESSAGE_ID, NO_ID));
-export const on = onField('must be true or false');
+export const on = onField('is true or false');

@@ -28,7 +28,7 @@ export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
 
 function pictureCommand(of: 'self' | 'group'): JsonCommand {
   return blockingCommand(
-    v.object({ file: v.nullable(v.string('must be a path or null')) }, MISSING),
+    v.object({ file: v.nullable(v.string('is a path, or null')) }, MISSING),
     ({ file }, { peer, correlationId }) => setPictureFrom(peer, of, file, correlationId),
   );
 }

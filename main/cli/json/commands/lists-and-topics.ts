@@ -16,11 +16,11 @@ const text = v.pipe(
   v.string('is a text'),
   v.regex(/^\P{Surrogate}*$/u, 'is not well-formed Unicode'),
 );
-const whole = v.pipe(v.number('must be a whole number'), v.integer('must be a whole number'));
-const flag = v.boolean('must be true or false');
+const whole = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
+const flag = v.boolean('is true or false');
 const option = v.union(
   [text, v.object({ label: text, seats: v.optional(whole) })],
-  'must contain strings, or objects with a "label" and "seats"',
+  'has texts, or objects with a "label" and "seats"',
 );
 
 const newList = v.object(
@@ -28,7 +28,7 @@ const newList = v.object(
     text,
     topic: v.optional(text),
     single: v.optional(flag),
-    look: v.optional(v.picklist(LIST_STYLES, `must be one of ${LIST_STYLES.join(', ')}`), 'poll'),
+    look: v.optional(v.picklist(LIST_STYLES, `is one of ${LIST_STYLES.join(', ')}`), 'poll'),
     options: v.optional(v.array(option, 'is a list')),
   },
   MISSING,

@@ -14,13 +14,13 @@ import { onField, stringField } from './fields.ts';
 /** A hundred years. */
 const HOURS_MAX = 876_000;
 
-const BAD_LIMITS = '"uses" must be a whole number, "hours" a number, and 0 means no limit';
+const BAD_LIMITS = '"uses" is a whole number, "hours" a number, and 0 means no limit';
 const BAD_REVOKE = '"revoke" needs the key of an "invite"';
 const BAD_REMOVE = '"remove" needs the key of a "member"';
 const BAD_ADMIN = '"admin" needs the key of a "member"';
 
 /** `revoke`, `remove` and `admin` all validate `endsInvites` and `on`, even where they ignore the value. */
-const endsInvites = v.optional(v.boolean('"endsInvites" must be true or false'), false);
+const endsInvites = v.optional(v.boolean('"endsInvites" is true or false'), false);
 
 export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> {
   return {

@@ -7,14 +7,12 @@ import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } fro
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
 import { storedText } from '../../../../shared/markup/typed-text.ts';
 
-const BAD_REACTION = '"react" needs an "emoji", and "on" must be true or false';
-const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" must be a string';
+const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
+const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a text';
 
 const deletable: TargetCheck = (target, peer) =>
   authorOnly(target, peer) ??
-  (target.body[0] === OPTION
-    ? 'an option can be deleted only with its list: members may have picked it'
-    : null);
+  (target.body[0] === OPTION ? 'an option goes only with its list: people may be on it' : null);
 
 export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
   return {

@@ -39,7 +39,7 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';
-  if (typeof strict !== 'boolean') return '"strict" must be true or false';
+  if (typeof strict !== 'boolean') return '"strict" is true or false';
   // The warning has no `ref`: programs treat the first event with their `ref` as the reply.
   const onWarning = (message: string): void =>
     events.reply('warning', { code: 'LOCATION_KEPT', file, message }, undefined);

@@ -6,7 +6,7 @@ import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
 /** Default number of entries in a `history` event. */
 const HISTORY_LIMIT = 500;
 
-const BAD_RANGE = '"from" and "limit" must be whole numbers from 1';
+const BAD_RANGE = '"from" and "limit" are whole numbers from 1';
 const count = v.pipe(v.number(BAD_RANGE), v.safeInteger(BAD_RANGE), v.minValue(1, BAD_RANGE));
 
 export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
@@ -38,6 +38,6 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
 
 function forkCommand(kind: ForkRequest['kind']): JsonCommand {
   return fieldlessCommand(({ events, correlationId, session }) => {
-    if (!session.fork(kind)) events.reject('no fork has been offered to this peer', correlationId);
+    if (!session.fork(kind)) events.reject('no group has gone on without this peer', correlationId);
   });
 }

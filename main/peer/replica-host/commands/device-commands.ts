@@ -133,7 +133,7 @@ export class DeviceCommands {
     if (!isLost && core.replica?.canDecideWithout(device) !== true) {
       return badCommandAsync({
         message:
-          'retiring that device would lose the quorum: leave the group on it, or fork with go-on',
+          'without that device nothing could become final: leave the group on it, or go on without it',
         reason: 'needed-for-quorum',
       });
     }

@@ -74,7 +74,7 @@ test('the same holds without a quorum, where pending records count', async () =>
   valueOf(await peer.messages.hideMessage({ message: hidden, isHidden: true }));
   const answersOf = (at: Peer) =>
     Promise.all([pick(at, open, 3), pick(at, closed, 1), pick(at, hidden, 1)].map(answerTo));
-  const answers = ['accepted', 'that list is closed', 'that message is not a list'];
+  const answers = ['accepted', 'that list is closed', 'that message is no list'];
   expect(await answersOf(peer)).toEqual(answers);
   await peer.close();
   expect(await answersOf((await startPeer(1, { data })).peer)).toEqual(answers);

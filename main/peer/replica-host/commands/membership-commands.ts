@@ -59,8 +59,7 @@ export const STILL_JOINING: PeerError = {
 /** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
 const EARLIER_ADMIN_REFUSAL = {
   reason: 'earlier-admin',
-  message:
-    'that member was an admin before the fork, and you are only an acting admin: ask another admin',
+  message: 'they were an admin before the group went on, and you only stand in: ask another admin',
 } as const;
 
 const DIRECT_CHAT_REFUSAL = 'this is a chat of two: nobody else can be invited';
@@ -139,7 +138,7 @@ export class MembershipCommands implements MembershipHandlers {
     const invite = group.roster?.invites.get(key);
     if (invite === undefined) return badCommandAsync('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
-      return badCommandAsync('only its maker and admins can revoke an invite');
+      return badCommandAsync('only its maker and admins can take back an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key), correlationId);
   }
@@ -175,7 +174,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommandAsync({
         message:
-          'removing that member would lose the quorum: wait until an earlier removal is final, or fork with go-on',
+          'without them nothing could become final: wait until an earlier removal is final, or go on without them',
         reason: 'needed-for-quorum',
       });
     }
@@ -208,7 +207,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
     if (group.isSelf(who)) {
-      return badCommandAsync('only another admin can change your admin role');
+      return badCommandAsync('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
     return outbox.send(

@@ -164,11 +164,10 @@ export class MessageCommands implements MessageHandlers {
   ): EncodeResult {
     const checked = this.#checkedText(text, withoutMentions);
     if (!checked.ok) return checked;
-    if (!isFileName(file.name)) return badCommand('the file name is invalid');
-    if (!isValidThumbnail(file.thumbnail))
-      return badCommand('a thumbnail must be a small WebP picture');
+    if (!isFileName(file.name)) return badCommand('a file can’t have this name');
+    if (!isValidThumbnail(file.thumbnail)) return badCommand('a thumbnail is a small WebP picture');
     if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
-      return badCommand('a reduced picture must be a small WebP copy of a picture');
+      return badCommand('a reduced picture is a small WebP copy of a picture');
     const content = encodeFile({
       ...checked.value,
       file,
@@ -215,10 +214,10 @@ export class MessageCommands implements MessageHandlers {
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedLinkPreview, correlationId?: unknown): Promise<SendOutcome> {
-    if (!isLinkPreview(added.preview)) return badCommand('the link preview is invalid');
+    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
-      return badCommand('link previews need a quorum while a member has an older app');
+      return badCommand('not everybody can read previews until messages are final again');
     }
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
@@ -230,7 +229,7 @@ export class MessageCommands implements MessageHandlers {
   react(reaction: Reaction, correlationId?: unknown): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
-    if (!isAllowed(reaction.emoji)) return badCommandAsync('a reaction must be one emoji');
+    if (!isAllowed(reaction.emoji)) return badCommandAsync('a reaction is one emoji');
     return this.#deps.outbox.send(REACTION, encodeReaction(reaction), correlationId);
   }
 
@@ -248,7 +247,7 @@ export class MessageCommands implements MessageHandlers {
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
   hideMessage({ isHidden, message }: Hiding, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    if (!group.isAdmin) return onlyAdminsCan('hide messages');
+    if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), correlationId);
   }
 
@@ -266,7 +265,7 @@ export class MessageCommands implements MessageHandlers {
   /** Validates a text that stands alone, and so must not be empty. */
   #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
     if (text !== '') return this.#checkedText(text);
-    return badCommand('the text is empty');
+    return badCommand('there is no text in it');
   }
 
   /** Checks the length, and resolves the mentions. */

@@ -59,11 +59,11 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
       : followedFork(currentGroup, how.roots);
   if (!next.ok) return next;
   const { fork } = next.value.roots;
-  if (fork === null) return err('that group has not forked');
+  if (fork === null) return err('that group has not gone on');
   const keep = Math.min(durable.commitIndex, fork.from - 1, (roots.fork?.from ?? Infinity) - 1);
   const hash = await hashAt(store, durable, keep);
   if (keep === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
-    return err('the local history differs from that of the fork');
+    return err('the history here is another one');
   }
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
@@ -118,7 +118,7 @@ function forkAt(
 
 function followedFork(currentGroup: Group, encodedRoots: Uint8Array): Result<Group, string> {
   const next = forkIn(currentGroup, encodedRoots);
-  return next === null ? err('that group does not share this history') : ok(next);
+  return next === null ? err('that is no group with the same history') : ok(next);
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */

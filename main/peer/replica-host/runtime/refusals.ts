@@ -26,9 +26,9 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
   NOT_INVITED:
     'This peer has no invite to that group, or another group answers there. Join with an invite link of a member.',
   INVITE_EXPIRED:
-    'This invite has expired. Ask a member for a new one. If it is new already, a clock is wrong: ' +
+    'The time of this invite is over. Ask a member for a new one. If it is new already, a clock is wrong: ' +
     'check date and time on the computer that made it, and on this one.',
-  INVITE_REVOKED: 'This invite was revoked. Ask a member for a new one.',
+  INVITE_REVOKED: 'This invite was taken back. Ask a member for a new one.',
   INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
 };
 
