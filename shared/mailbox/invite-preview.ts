@@ -1,6 +1,6 @@
 /**
  * An invite preview: the group's description and pinned messages, which an inviter leaves in the mailbox for the holders of one invite. A
- * joining peer shows it until its welcome arrives, and sends the included join push, a prepared push notification for the inviter.
+ * joining peer shows it until its welcome arrives, and sends the included join push, a prepared push notification for a member.
  *
  *     written at 8 · description · join push · count 1 · count × (author · text)        a text is length 2 · UTF-8
  *     join push: count 1 · count × (expiry 8 · authorization) · unless the count is 0: endpoint · topic · body

@@ -1,5 +1,5 @@
 /**
- * A join push: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell the inviter's
+ * A join push: one pre-encrypted push notification, with VAPID tokens for a limited time. An invite's holder sends it to tell a member's
  * phone that a join request is waiting. It contains none of the subscription's keys, so its holder can neither change the text nor send
  * it after the tokens have expired.
  */

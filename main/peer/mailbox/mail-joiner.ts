@@ -30,7 +30,7 @@ const SEED_TIMEOUT_MS = 2_000;
 const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
-/** A member that is online gets this long to answer the join request before a push notification is sent to the inviter's phone. */
+/** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 8_000;
 
 export interface MailJoinerDeps {
@@ -110,7 +110,7 @@ export class MailJoiner {
     this.#deps.onChange();
   }
 
-  /** Sends the inviter one push notification. A failed push is retried in the next run. */
+  /** Sends the join push once. A failed push is retried in the next run. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.previewReader.whenRead();
     const { joinPushes, state } = this.#deps;

@@ -1,7 +1,9 @@
 /**
- * Builds and sends join pushes: prepared push notifications that tell an inviter's phone that a join request is waiting. The inviter puts
+ * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
  * one into the invite's preview, and the joining peer sends it.
  */
+import { DAY_MS } from '../../../shared/durations.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import { type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
@@ -16,7 +18,10 @@ import type { WebPushClient } from './web-push-client.ts';
 /** The Web Push topic of join pushes: an undelivered join push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
-export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'status'> {
+export interface JoinPushesDeps extends Pick<
+  SubscribersDeps,
+  'group' | 'mail' | 'members' | 'roster' | 'status'
+> {
   readonly client: Pick<WebPushClient, 'ring'> | null;
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
@@ -24,31 +29,45 @@ export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'status'
 export function createJoinPushes({
   client,
   group,
+  mail,
+  members,
+  roster,
   status,
   subscribers,
 }: JoinPushesDeps): JoinPushes {
+  function willing(device: PeerKey): Subscription | [] {
+    const found = subscribers.signedBy(device);
+    const isWanted = found?.waiting !== undefined && (found.mutedUntil ?? 0) <= wallNow();
+    return isWanted &&
+      group.roster?.isMember(device) === true &&
+      !members.departed.has(device) &&
+      !roster.isForbiddenBrowser(device)
+      ? found
+      : [];
+  }
+
   /**
-   * The subscription of the first of the user's phones that wants a join push. Any of them can admit a joining peer, even with an invite
-   * that the user's computer has made.
+   * The phone to notify. Any member can admit a joining peer, so an inviter without a phone names the most recently active member who
+   * wants every notification. Activity counts in days, since each change costs a post.
    */
-  function ownSubscription(): Subscription | null {
+  function chosenSubscription(): Subscription | null {
     // A direct chat's acceptance has its own push.
     if (group.roster?.direct) return null;
-    for (const device of [group.self, ...group.everyDeviceOf(group.self)]) {
-      const found = subscribers.signedBy(device);
-      const isWanted = found?.waiting !== undefined && (found.mutedUntil ?? 0) <= wallNow();
-      if (isWanted && group.roster?.isMember(device) === true) return found;
-    }
-    return null;
+    const [own] = [group.self, ...group.everyDeviceOf(group.self)].flatMap(willing);
+    if (own !== undefined) return own;
+    const dayOf = (device: PeerKey): number =>
+      Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
+    const others = Object.keys(mail.subscriptions).sort((a, b) => dayOf(b) - dayOf(a));
+    return others.flatMap(willing).find(({ level }) => level === 'all') ?? null;
   }
 
   return {
     source() {
-      const subscription = ownSubscription();
+      const subscription = chosenSubscription();
       return subscription && JSON.stringify([subscription, status.current().groupName]);
     },
     make(inviteUntil) {
-      const subscription = ownSubscription();
+      const subscription = chosenSubscription();
       return subscription && seal(subscription, status.current().groupName, inviteUntil);
     },
     ring: async (joinPush) => (await client?.ring(joinPush)) === true,

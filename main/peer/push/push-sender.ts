@@ -85,6 +85,8 @@ export class PushSender implements Ringing {
     this.joinPushes = createJoinPushes({
       ...deps,
       client: this.#client,
+      mail,
+      roster,
       subscribers: this.#subscribers,
     });
     const takesPart = (): boolean =>

@@ -35,13 +35,11 @@ export class Push {
     (await this.#publisher).want(subscription);
   }
 
-  /** The user's invites that were revoked. Their holders may still have the join push. */
+  /** The invites that were revoked. Their holders may still have a join push for this device. */
   revokedInvites(): readonly PeerKey[] {
     const { group } = this.#deps;
-    const own = group.everyDeviceOf(group.self);
-    return [...(group.roster?.invites.values() ?? [])].flatMap(
-      ({ device, isRevoked, key, maker }) =>
-        isRevoked && device === undefined && own.includes(maker) ? key : [],
+    return [...(group.roster?.invites.values() ?? [])].flatMap(({ device, isRevoked, key }) =>
+      isRevoked && device === undefined ? key : [],
     );
   }
 

@@ -86,6 +86,23 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
   await until(() => expect(back.push.revokedInvites()).toEqual([key]));
 });
 
+test('for an inviter without a phone, a member who wants every notification is rung, and admits', async () => {
+  const { addPhone, asPhone, openLaptop, world } = await startClub();
+  const [cleo, ben] = [await addPhone('Cleo', { level: 'calls' }), await addPhone('Ben')];
+  const guest = await world.person(9, 'Mia').startAndRead(asPhone);
+  await until(() => {
+    guest.mailbox.setHidden(true);
+    expect(ben.rings()).toEqual(['Somebody is waiting']);
+  });
+  await guest.leave();
+  const admitter = await ben.open({}, 4);
+  expect(cleo.rings()).toEqual([]);
+
+  const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
+  valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
+  await until(() => expect(admitter.push.revokedInvites()).toEqual([key]));
+});
+
 test('a used-up invite rings nobody', async () => {
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');

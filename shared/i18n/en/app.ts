@@ -213,7 +213,7 @@ export const app = {
     some: (messages: number) =>
       plural(messages, { one: 'New message', other: `${messages} new messages` }),
     inGroups: (messages: number, groups: number) => `${messages} new messages in ${groups} groups`,
-    /** Pushed to the inviter's phone; at most 64 characters. */
+    /** Pushed to a member's phone; at most 64 characters. */
     waiting: 'Somebody is waiting to join. Tap to let them in.',
     /** Shown when the window is closed for the first time. */
     isAway: {

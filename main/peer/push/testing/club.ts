@@ -23,10 +23,10 @@ export async function startClub() {
   };
   let phones = 0;
 
-  /** It asks to join and is closed. Resolves once the laptop has admitted and rung it. */
+  /** It asks to join, without a join push, and is closed. Resolves once the laptop has admitted and rung it. */
   async function addPhone(name: string, choices: Partial<Subscription> = {}) {
     const [person, target] = [world.person(++phones, name), await service.newTarget()];
-    const asking = await person.start(asPhone);
+    const asking = await person.start({ ...asPhone, pushTransport: null });
     await asking.push.publish(subscriptionOf(target, choices));
     await until(async () => {
       await asking.mailbox.flush();
