@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
+import { lastMessage } from '../../store/conversation/references.ts';
 import { authorName, personEntryOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
@@ -23,16 +24,18 @@ interface Activity {
 
 export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const { joinedAt = null, last } = useActivity(who) ?? {};
+  const conversation = useChat((state) => state.conversation);
+  // The search finds only final messages.
+  const pending = lastMessage(conversation, ({ author, seq }) => author === who && seq === null);
+  const said = pending?.content ?? last;
+  const sentAt = (pending ?? last)?.sentAt ?? 0;
   const today = useToday();
   return (
     <>
       {joinedAt !== null && <p>{t.person.joined(formatSince(joinedAt, today))}</p>}
-      {last?.kind === 'text' && (
+      {said?.kind === 'text' && (
         <p>
-          {t.person.wroteLast(
-            formatSince(last.sentAt, today),
-            messagePreviewOf(messageSummaryOf(last)),
-          )}
+          {t.person.wroteLast(formatSince(sentAt, today), messagePreviewOf(messageSummaryOf(said)))}
         </p>
       )}
     </>

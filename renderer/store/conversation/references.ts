@@ -147,7 +147,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
   };
 }
 
-function lastMessage(
+export function lastMessage(
   conversation: ConversationState,
   isWanted: (message: TextRow) => boolean,
 ): TextRow | null {

@@ -23,7 +23,7 @@ export const touch = {
   browser: {
     mark: 'im Browser',
     member: (name: string) =>
-      `${name} ist im Browser dabei. Auf einen Browser wartet die Gruppe nie. Wer die Seite bereitstellt, könnte mitlesen.`,
+      `${name} ist im Browser dabei. Wer die Seite bereitstellt, könnte mitlesen.`,
     role: 'Ohne Stimme',
     explained:
       'Du bist im Browser dabei. Du liest und schreibst wie alle, hast aber keine Stimme: So wartet die Gruppe nie auf dich. Ihre Nummern bekommen Nachrichten von den Computern der Mitglieder.',

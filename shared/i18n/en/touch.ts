@@ -17,7 +17,7 @@ export const touch = {
   browser: {
     mark: 'in a browser',
     member: (name: string) =>
-      `${name} takes part in a browser. The group never waits for a browser. Whoever provides the page could read along.`,
+      `${name} takes part in a browser. Whoever provides the page could read along.`,
     role: 'Learner',
     explained:
       'You take part in a browser. You read and write like everybody else, but have no vote, so the group never waits for you. Messages get their numbers from the members’ computers.',
