@@ -116,7 +116,6 @@ test('a browser whose storage was erased comes back by its recovery file, throug
   await app.electron.evaluate(({ session }) => session.defaultSession.clearStorageData());
   await app.page.goto(new URL('app/', site.url).href);
   const { restore } = t.recovery;
-  await button(app, t.devices.request.door).click();
   await button(app, restore.door).click();
   await button(app, restore.choose).waitFor();
   await dialog.locator('input[type=file]').setInputFiles(path);

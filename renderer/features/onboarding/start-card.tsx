@@ -241,6 +241,16 @@ function OtherModes(props: {
           {t.devices.request.door}
         </button>
       )}
+      {/* A browser shows this card to a member whose storage it has erased. */}
+      {!isInvited && !listens && (
+        <button
+          type="button"
+          className="quiet-button start-door"
+          onClick={() => openDialog({ kind: 'restore' })}
+        >
+          {t.recovery.restore.door}
+        </button>
+      )}
       {!isInvited && inspects && (
         <button
           type="button"
