@@ -49,7 +49,8 @@ export type DialogState =
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle; readonly question?: string }
   | { readonly kind: 'saved' }
-  | { readonly kind: 'devices' | 'link-device' | 'recovery' | 'restore' }
+  | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
+  | { readonly kind: 'link-device' | 'recovery' | 'restore' }
   | { readonly kind: 'pins' | 'group-info' }
   | { readonly kind: 'topic' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }

@@ -1,5 +1,5 @@
 /** The entry points of the device dialogs, which are loaded when one is first shown. */
-import { lazy, useEffect } from 'react';
+import { lazy, useEffect, useEffectEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -16,12 +16,18 @@ const LinkDialog = lazy(async () => ({ default: (await import('./link-dialog.tsx
 export function DeviceDialogs() {
   const { endDeviceLink, openDialog } = useActions();
   const kind = useChat(({ dialog }) => dialog?.kind);
+  const returnTo = useChat(({ dialog }) =>
+    dialog?.kind === 'devices' ? dialog.returnTo : undefined,
+  );
   const isAsked = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
   const hasRequest = useChat(({ app }) => (app.devices?.request ?? null) !== null);
+  const show = useEffectEvent(() => {
+    if (kind !== 'devices') openDialog({ kind: 'devices' });
+  });
   useEffect(() => {
-    if (isAsked) openDialog({ kind: 'devices' });
-  }, [isAsked, openDialog]);
-  const close = (): void => openDialog(null);
+    if (isAsked) show();
+  }, [isAsked]);
+  const close = (): void => openDialog(returnTo === undefined ? null : { kind: returnTo });
   const giveUp = (): void => {
     if (hasRequest) void endDeviceLink();
     close();

@@ -10,11 +10,12 @@ import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
+import { GuestPreparation } from './guest-preparation.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
@@ -52,7 +53,7 @@ export function InviteDialog(props: {
         <Invitation reach={reach} self={self} onHere={() => void choose('here')} />
       )}
       {/* A join code expires when the group is reopened for other computers. */}
-      {!isBusy && <JoinByAddress />}
+      {!isBusy && reach !== 'elsewhere' && <JoinByAddress />}
     </Dialog>
   );
 }
@@ -99,6 +100,7 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
+      {works && isMailLink(own.link) && <GuestPreparation link={own.link} />}
       {reach === 'here' && works && <PageCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} onHere={onHere} />}
       {clock !== null && (
@@ -118,6 +120,7 @@ function Invitation({
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
+        {reach === 'elsewhere' && <JoinByAddress />}
         <div className="invite-others">
           <button
             type="button"
@@ -189,23 +192,15 @@ function ShareableInvite(props: {
       {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
       <TermsLine invite={invite} onChange={onChange} />
       <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
-      <div className="invite-hosts">
-        <p>{isByMail ? t.mailbox.invite.anyTime : <Hosts link={link} self={self.id} />}</p>
-        {isByMail && isSiteLink(link) && <AddPhoneLink />}
-        {reach === 'elsewhere' && !isByMail && <StartAtLoginToggle label={t.invite.stayOnline} />}
-      </div>
+      {!isByMail && (
+        <div className="invite-hosts">
+          <p>
+            <Hosts link={link} self={self.id} />
+          </p>
+          {reach === 'elsewhere' && <StartAtLoginToggle label={t.invite.stayOnline} />}
+        </div>
+      )}
     </>
-  );
-}
-
-/** The first guests wait for this computer, unless the user's phone can admit them too. */
-function AddPhoneLink() {
-  const { openDialog } = useActions();
-  if (useChat(({ status }) => status?.members.length !== 1)) return null;
-  return (
-    <button type="button" className="link-button" onClick={() => openDialog({ kind: 'devices' })}>
-      {t.mailbox.invite.addPhone}
-    </button>
   );
 }
 

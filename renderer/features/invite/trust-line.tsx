@@ -25,31 +25,40 @@ export function TrustLine(props: {
   readonly outcome?: string | null;
 }) {
   const { link, outcome } = props;
+  const offersWelcome = useOffersWelcome(link);
+  return (
+    <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
+      {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
+    </p>
+  );
+}
+
+function useOffersWelcome(link: string): boolean {
+  return (
+    useChat(({ status }) => mayEditInfo(status) && !hasInvitePreview(status)) && isMailLink(link)
+  );
+}
+
+export function WelcomeOffer({ link }: { readonly link: string }) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
-  const offersWelcome =
-    useChat(({ status }) => mayEditInfo(status) && !hasInvitePreview(status)) && isMailLink(link);
-  const [isWriting, setWriting] = useState(false);
-  const line = useRef<HTMLParagraphElement>(null);
-  // Saving removes the button, so the focus returns to the invite dialog.
-  useEffect(() => {
-    const dialog = line.current?.closest('dialog');
-    return isWriting ? () => dialog?.focus() : undefined;
-  }, [isWriting]);
+  const offersWelcome = useOffersWelcome(link);
+  // The invite dialog, while the editor is open above it. Saving removes the button, so the focus returns to the dialog.
+  const [below, setBelow] = useState<HTMLElement | null>(null);
+  useEffect(() => () => below?.focus(), [below]);
   return (
     <>
-      <p ref={line} className="field-hint" role={outcome === undefined ? undefined : 'status'}>
-        {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
-      </p>
-      {offersWelcome && <WelcomeButton onWrite={() => setWriting(true)} />}
-      {isWriting && group !== undefined && (
-        <WelcomeDialog key={group} group={group} onClose={() => setWriting(false)} />
+      {offersWelcome && (
+        <WelcomeButton onWrite={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))} />
+      )}
+      {below !== null && group !== undefined && (
+        <WelcomeDialog key={group} group={group} onClose={() => setBelow(null)} />
       )}
     </>
   );
 }
 
 /** What the only member has written is meant for the guests, so pinning it is enough. */
-function WelcomeButton({ onWrite }: { readonly onWrite: () => void }) {
+function WelcomeButton({ onWrite }: { readonly onWrite: (click: MouseEvent) => void }) {
   const { pinMessage } = useActions();
   const message = useChat((state) => founderMessageIn(state)?.id);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');

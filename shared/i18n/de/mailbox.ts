@@ -103,14 +103,13 @@ export const mailbox = {
       off: (who: string) => `${who} hat den Briefkasten ausgeschaltet`,
     },
     invite: {
-      anyTime:
-        'Sie können sofort schreiben und sehen den Chat, sobald ein Mitglied Lockstep öffnet.',
+      anyTime: 'Gäste können sofort schreiben und sehen den Chat, sobald ein Mitglied ihn öffnet.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
       pinWelcome: (text) => `„${text}“ für wartende Gäste anheften`,
-      addPhone: 'Handy hinzufügen und sie von dort hereinlassen',
+      addPhone: 'Vom Handy aus hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',

@@ -104,13 +104,13 @@ export const mailbox = {
       off: (who: string) => `${who} switched the mailbox off`,
     },
     invite: {
-      anyTime: 'They can write at once, and see the chat when a member next opens Lockstep.',
+      anyTime: 'Guests can write at once, and see the chat when a member opens it.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
       pinWelcome: (text: string) => `Pin “${text}” for waiting guests`,
-      addPhone: 'Add your phone, and let them in from there',
+      addPhone: 'Let them in from your phone',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
