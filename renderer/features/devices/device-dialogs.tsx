@@ -28,6 +28,13 @@ export function DeviceDialogs() {
     if (isAsked) show();
   }, [isAsked]);
   const close = (): void => openDialog(returnTo === undefined ? null : { kind: returnTo });
+  const hasOffer = useChat(({ app }) => (app.devices?.offer ?? null) !== null);
+  const onOfferEnded = useEffectEvent(() => {
+    if (returnTo !== undefined) close();
+  });
+  useEffect(() => {
+    if (!hasOffer) onOfferEnded();
+  }, [hasOffer]);
   const giveUp = (): void => {
     if (hasRequest) void endDeviceLink();
     close();

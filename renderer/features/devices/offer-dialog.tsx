@@ -103,6 +103,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
       return (
         <>
           <p role="status">{texts.linked(deviceName(offer))}</p>
+          {offer.route === 'site' && <p>{texts.allowNotifications}</p>}
           <LeftOutGroups groups={devices.leftOut} />
           <Predecessors list={devices.list} onRetire={onRetire} />
           <div className="dialog-actions">{end(texts.done)}</div>

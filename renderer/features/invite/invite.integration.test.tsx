@@ -137,7 +137,8 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   const fake = await inviteElsewhere({ link: onSite });
   const own = (...kinds) => {
     const list = kinds.map((kind) => ({ id: kind, kind, name: kind, isSelf: true }));
-    const offer = { kind: 'waiting', route: 'site', link: onSite, until: 0 };
+    const offer =
+      kinds.length > 1 ? null : { kind: 'waiting', route: 'site', link: onSite, until: 0 };
     const devices = { list, routes: ['site'], leftOut: [], withheld: [], offer, request: null };
     act(() => fake.emit('app-changed', appView({ devices })));
   };
@@ -146,7 +147,6 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   expect(asked(fake, 'offerPairingLink')).toMatchObject([{ args: { route: 'site' } }]);
   await screen.findByRole('img', { name: t.devices.offer.code });
   own('computer', 'phone');
-  await press(t.common.close);
   await screen.findByRole('button', { name: t.invite.copy });
   expect(screen.queryByText(t.mailbox.invite.addPhone)).toBeNull();
 });

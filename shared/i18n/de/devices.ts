@@ -56,6 +56,8 @@ export const devices = {
       copy: 'Link kopieren',
       terms: (time: string) =>
         `Der Link gilt für ein eigenes Gerät, bis ${time}. Nichts wird geteilt, bevor du es hier bestätigst.`,
+      allowNotifications:
+        'Erlaube dort jetzt Benachrichtigungen, damit es bei Nachrichten und Gästen klingeln kann.',
       olderApps:
         'Wer ein älteres Lockstep hat, braucht danach ein Update, um deinen Gruppen beizutreten.',
       question: 'Ist das dein Gerät?',

@@ -51,6 +51,8 @@ export const devices = {
       copy: 'Copy the link',
       terms: (time: string) =>
         `The link is for one device of your own, until ${time}. Nothing is shared until you confirm here.`,
+      allowNotifications:
+        'Allow notifications there now, so that it can ring for messages and guests.',
       olderApps:
         'Afterwards, people with an older Lockstep must update before they can join your groups.',
       question: 'Is this your device?',
