@@ -68,6 +68,9 @@ test('a file is used twice and finds a newer group; each time the earlier device
 });
 
 test('if the dead vote is needed, the restored device goes on without it, as the admin that it was', async () => {
+  const now = performance.now.bind(performance);
+  // Registered first, so it runs after the apps have closed: their clock must not go back.
+  onTestFinished(() => void vi.restoreAllMocks());
   const [ada, ben] = await openApps('Ada', 'Ben');
   await meet('Choir', ada, ben);
   const saved = await makeFile(ada);
@@ -81,9 +84,7 @@ test('if the dead vote is needed, the restored device goes on without it, as the
   expect(fresh.status('Choir').established).toBe(false);
   valueOf(await fresh.group('Choir').forkGroup({ how: 'create' }));
   // Ben is asked once he has missed the quorum for a while.
-  const now = performance.now.bind(performance);
-  const ahead = vi.spyOn(performance, 'now').mockImplementation(() => now() + 15_000);
-  onTestFinished(() => ahead.mockRestore());
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + 15_000);
   await until(() => expect(ben.group('Choir').phase).toHaveProperty('forkedBy'));
   valueOf(await ben.group('Choir').forkGroup({ how: 'follow' }));
   await Promise.all([fresh.untilSettled('Choir'), ben.untilSettled('Choir')]);
