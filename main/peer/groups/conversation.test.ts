@@ -127,3 +127,18 @@ test('the earlier rows stay when the log is read in several parts', async () => 
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
   expect(conversation.allTopics.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
 });
+
+test('a new text is never all read, not even before it is counted', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
+  let [final, wasAllRead] = [1, null];
+  const onRowsChanged = () => (wasAllRead = conversation.unread.isAllRead);
+  const conversation = open(log, () => final, { onRowsChanged, joinedAt: () => 0 });
+  await conversation.begin([]);
+  final = 3;
+  conversation.addFinal(log.slice(1));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));
+  expect(wasAllRead).toBe(false);
+  conversation.unread.markRead(3);
+  await conversation.unread.recount();
+  expect(conversation.unread.isAllRead).toBe(true);
+});

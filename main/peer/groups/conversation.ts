@@ -374,6 +374,7 @@ export class Conversation {
     this.#emitted = isBehind
       ? known.filter(({ place }) => place > places - CACHED_ROWS_MAX)
       : this.#allTopics.rows;
+    if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
     if (shown === null) this.#topic = null;
     const update =

@@ -58,7 +58,10 @@ export class StateNotes {
     const { marks } = this.current(membership);
     const areAllInSync =
       status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
-    if ((areAllInSync || group.readMarkSync.wasLastReadElsewhere) && group.card().unread === 0)
+    if (
+      (areAllInSync || group.readMarkSync.wasLastReadElsewhere) &&
+      group.conversation?.unread.isAllRead === true
+    )
       state.told = { ...state.told, marks, activeAt: stored.activeAt };
     return !isDeepEqual(marks, state.told.marks);
   }
@@ -80,7 +83,8 @@ export class StateNotes {
       !isDeepEqual(choices, told.choices) ||
       (includesReadMarks && this.hasUnsentReadMarks(membership));
     if (!isDue) return false;
-    const activeAt = group.card().unread === 0 ? stored.activeAt : told.activeAt;
+    const activeAt =
+      group.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
     const { proof } = this.claim(membership);
     const note: StateNote = { kind: 'state', device, proof, marks, choices };
     const keys = siblings.map(({ key }) => key);

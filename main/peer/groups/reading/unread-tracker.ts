@@ -81,6 +81,8 @@ export class UnreadTracker {
   /** Pending messages that mention or reply to the user. */
   readonly #mentions = new Set<MessageId>();
   readonly #recount = new Alarm(() => void this.recount());
+  /** How many updates with texts have arrived, and how many of them the counts include. */
+  readonly #updates = { arrived: 0, counted: 0 };
   #isClosed = false;
 
   constructor(options: UnreadTrackerOptions, source: MessageSource) {
@@ -113,6 +115,16 @@ export class UnreadTracker {
   trackFinalized(id: MessageId): void {
     this.#mentions.delete(id);
     this.#alreadySeen.delete(id);
+  }
+
+  /** Call when final texts were added. The counts lack them until the next recount. */
+  trackNewTexts(): void {
+    this.#updates.arrived += 1;
+  }
+
+  /** Unlike a count of 0, this is false while new texts are not counted yet. */
+  get isAllRead(): boolean {
+    return this.#updates.counted === this.#updates.arrived && this.total.count === 0;
   }
 
   /** Marks a message as read. For a detached message, that lasts only until it is final. */
@@ -253,11 +265,13 @@ export class UnreadTracker {
       ...readState,
     };
     const topic = this.#source.topic();
+    const { arrived } = this.#updates;
     [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
       ask({ kind: 'unread', ...query }),
       topic === undefined ? null : ask({ kind: 'unread', ...query, topic }),
       topics.length === 0 ? {} : ask({ kind: 'unread-in', ...query, topics }),
     ]);
+    this.#updates.counted = arrived;
     if (!this.#isClosed) this.#options.onCounted();
   }
 
