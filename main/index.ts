@@ -107,9 +107,9 @@ const releases = app.isPackaged ? releaseUrlOf(process.resourcesPath) : null;
 const builtSite = app.isPackaged
   ? siteUrlOf(app.getAppPath())
   : process.env['LOCKSTEP_SITE'] || null;
-/** How long the window waits for its first group before it shows the opening state, milliseconds. */
+/** How long the window waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
-/** Polling interval of the status on screen, milliseconds. */
+/** Polling interval of the status on screen. */
 const STATUS_POLL_MS = 1_000;
 
 let log: Logger = createLogger({ level: 'info' });

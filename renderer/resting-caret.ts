@@ -3,7 +3,7 @@
  * else.
  */
 
-/** The caret blinks for this long after it was last used, milliseconds. */
+/** The caret blinks for this long after it was last used. */
 export const BLINKS_MS = 10_000;
 
 /** Sets `data-caret-rests` on the root element after {@link BLINKS_MS} of inactivity; base.css stops the blinking. */

@@ -12,10 +12,10 @@ import { viewQuorum } from './quorum-view.ts';
  */
 const MISSING_MS = 15_000;
 
-/** The forking member still counts as present if it was connected less than this long ago, milliseconds. */
+/** The forking member still counts as present if it was connected less than this long ago. */
 const RECENTLY_CONNECTED_MS = 60_000;
 
-/** Members repeat a fork announcement on every dial. It expires if it is not repeated for this long, milliseconds. */
+/** Members repeat a fork announcement on every dial. It expires if it is not repeated for this long. */
 const OFFER_EXPIRY_MS = 60_000;
 
 /** A fork, as announced by one of its members. */

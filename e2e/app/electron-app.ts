@@ -28,7 +28,7 @@ import { PageConsole } from './page-console.ts';
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 /** Screenshots of every state go here, if anywhere. */
 export const screenshots = process.env['LOCKSTEP_SCREENSHOTS'] ?? null;
-/** Deadline for any wait on a window, milliseconds. */
+/** Deadline for any wait on a window. */
 export const WINDOW_TIMEOUT_MS: number = WINDOW_POLL.timeout;
 
 /** Forces English, whatever the machine's locale. A later argument overrides it. */

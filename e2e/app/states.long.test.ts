@@ -18,7 +18,7 @@ import { cluster, launcher } from './launcher-per-test.ts';
 import { settled } from './settled.ts';
 import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
-/** Deadline for operations on a long history, milliseconds. */
+/** Deadline for operations on a long history. */
 const LONG_MS = 60_000;
 
 let proxy: ChaosProxy | null = null;

@@ -24,7 +24,7 @@ const USAGE = `npm run fuzz -- [options]
   --keep        adds a failing input to e2e/fuzz/kept, with which every run begins
 `;
 
-/** CPU time for one step after which a worker counts as hung, milliseconds. The first step includes its start-up. */
+/** CPU time for one step after which a worker counts as hung. The first step includes its start-up. */
 const HANGS_MS = 20_000;
 /** The same limit while shrinking an input that crashed or hung a worker. */
 const HANGS_AGAIN_MS = 3_000;

@@ -13,10 +13,10 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const nodePath = `${root}node_modules/.bin/node`;
 export const cliPath = `${root}dist/main/cli.js`;
 
-/** Default deadline for a condition, milliseconds. */
+/** Default deadline for a condition. */
 export const PEER_TIMEOUT_MS = 20_000;
 
-/** Poll interval for conditions on files or the log, whose changes emit no event, milliseconds. */
+/** Poll interval for conditions on files or the log, whose changes emit no event. */
 const LOOK_MS = 100;
 
 /** A final entry as the `final` event has it. */

@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { type RunnerTask, type RunnerTestFile, type RunnerTestSuite, TestRunner } from 'vitest';
 import { isLibraryTimer, type Resource, watchResources } from './resources.ts';
 
-/** How long resources may take to close after the last hook, milliseconds. Only a file that leaks waits that long. */
+/** How long resources may take to close after the last hook. Only a file that leaks waits that long. */
 const CLOSING_MS = 3_000;
 /** Closed timers are forgotten whenever this many more have been recorded. */
 const SWEEP_EVERY = 2_000;

@@ -26,11 +26,11 @@ import type { TrayIcon } from './system/tray.ts';
 import type { Updates } from './updates/updates.ts';
 import { focusWindow } from './window/window.ts';
 
-/** Timeout for a notification to show and for a worker to end, milliseconds. */
+/** Timeout for a notification to show and for a worker to end. */
 const SHUTDOWN_STEP_MS = 500;
-/** Time for the renderer to persist a voice recording and unsent attachments, milliseconds. */
+/** Time for the renderer to persist a voice recording and unsent attachments. */
 const HAND_OVER_MS = 3_000;
-/** How long quitting waits for the renderer to finish sending attachments before it asks the user, milliseconds. */
+/** How long quitting waits for the renderer to finish sending attachments before it asks the user. */
 const SENDING_MS = 3_000;
 
 export interface ShutdownOptions {

@@ -19,7 +19,7 @@ import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';
 /** Browsers block some ports, such as 6000 and 6665 to 6669, but none between this one and 10079. */
 const FIRST_PORT = 8601;
 const EVERY_INTERFACE = '0.0.0.0';
-/** Delay before the stored port is tried again while another program has it, milliseconds. */
+/** Delay before the stored port is tried again while another program has it. */
 const RETRY_MS = 5_000;
 
 const storedSchema = v.object({

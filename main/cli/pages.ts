@@ -32,7 +32,7 @@ export function parsePages(
       );
 }
 
-/** Null without the option. The error is worded for the user. */
+/** Null if no page is to be served. The error is worded for the user. */
 export async function servePages(
   option: PagesOption | undefined,
   log: Logger,

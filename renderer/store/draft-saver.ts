@@ -8,7 +8,7 @@ import type { IpcRequests } from './requests.ts';
 import type { ChatState } from './chat-state.ts';
 import { topicFilterOf } from './conversation/conversation.ts';
 
-/** Maximum delay before typed text is saved, milliseconds. It bounds what a crash can lose. */
+/** Maximum delay before typed text is saved. It bounds what a crash can lose. */
 const DRAFT_SAVE_MS = 400;
 
 interface DraftSaver {

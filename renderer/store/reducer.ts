@@ -506,7 +506,7 @@ function isHistory(
   return sentAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);
 }
 
-/** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation, milliseconds. */
+/** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation. */
 const MISSED_AFTER_MS = 60_000;
 
 /** A message may arrive after the user has returned, so only its timestamp shows that it was missed. */

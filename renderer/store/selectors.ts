@@ -282,7 +282,7 @@ export function awaitedVoters(status: PeerStatus): string {
   return t.or([...names].toSorted(t.compare));
 }
 
-/** Absence after which a voter may be gone for good, milliseconds. Long enough to allow for holidays and illness. */
+/** Absence after which a voter may be gone for good. Long enough to allow for holidays and illness. */
 const LOST_MS = 7 * DAY_MS;
 
 /** With the mailbox, weeks without a quorum are normal. This long without one, the app offers to fork; milliseconds. */

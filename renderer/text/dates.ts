@@ -86,7 +86,7 @@ export function formatWritten(at: number, now: number): string {
   return t.dates.written(briefDayInSentence(at, now), formatTime(at));
 }
 
-/** A date this close to today is clear without its year, milliseconds. */
+/** A date this close to today is clear without its year. */
 const YEARLESS_MS = 180 * DAY_MS;
 
 function briefDayInSentence(at: number, now: number): string {

@@ -9,7 +9,7 @@ const table = lazy(() =>
   }),
 );
 
-/** `before` is the sum of the preceding bytes. */
+/** `before` is the CRC of the preceding bytes. */
 export function crc32(bytes: Uint8Array, before = 0): number {
   const sums = table();
   let sum = ~before;

@@ -10,7 +10,7 @@ import type { EntryRun } from './letter.ts';
 /** The buffer's capacity in bytes, overhead included. The oldest entries are evicted first; a refill fetches them again. */
 const BYTES_MAX = 16 * 1024 * 1024;
 const ENTRY_OVERHEAD = 256;
-const CLAIMS_MAX = 1_024;
+const CHECKPOINTS_MAX = 1_024;
 
 /** A checkpoint whose signature has been verified. */
 export interface VerifiedCheckpoint extends CheckpointRecord {
@@ -36,7 +36,7 @@ export function isHashChain(chainHash: ChainHash, { entries, prevHash }: EntryRu
 export class EntryBuffer {
   readonly #chainHash: ChainHash;
   readonly #byHash = new Map<string, Linked>();
-  readonly #claims = new Map<string, VerifiedCheckpoint>();
+  readonly #checkpoints = new Map<string, VerifiedCheckpoint>();
   #bytes = 0;
 
   constructor(chainHash: ChainHash) {
@@ -44,8 +44,8 @@ export class EntryBuffer {
   }
 
   /** The verified checkpoints above the commit index of the last {@link prune}, the highest seq first. */
-  get claims(): readonly VerifiedCheckpoint[] {
-    return [...this.#claims.values()].sort((a, b) => b.seq - a.seq);
+  get checkpoints(): readonly VerifiedCheckpoint[] {
+    return [...this.#checkpoints.values()].sort((a, b) => b.seq - a.seq);
   }
 
   /** Returns false, and adds nothing, unless the run is a hash chain. */
@@ -69,17 +69,18 @@ export class EntryBuffer {
     return true;
   }
 
-  addCheckpoint(claim: VerifiedCheckpoint): void {
-    this.#claims.set(claim.by + keyOf(claim.hash), claim);
-    const [oldest] = this.#claims.keys();
-    if (this.#claims.size > CLAIMS_MAX && oldest !== undefined) this.#claims.delete(oldest);
+  addCheckpoint(checkpoint: VerifiedCheckpoint): void {
+    this.#checkpoints.set(checkpoint.by + keyOf(checkpoint.hash), checkpoint);
+    const [oldest] = this.#checkpoints.keys();
+    if (this.#checkpoints.size > CHECKPOINTS_MAX && oldest !== undefined)
+      this.#checkpoints.delete(oldest);
   }
 
-  /** The entries after `commit` up to the claim; null while one of them is missing. */
-  runTo(claim: CheckpointRecord, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
+  /** The entries after `commit` up to the checkpoint; null while one of them is missing. */
+  runTo(checkpoint: CheckpointRecord, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
     const entries: Entry[] = [];
-    let link = this.#byHash.get(keyOf(claim.hash));
-    for (let seq = claim.seq; link?.entry.seq === seq && seq > commit; seq--) {
+    let link = this.#byHash.get(keyOf(checkpoint.hash));
+    for (let seq = checkpoint.seq; link?.entry.seq === seq && seq > commit; seq--) {
       entries.push(link.entry);
       if (seq === commit + 1) return { prev: link.prev, entries: entries.reverse() };
       link = this.#byHash.get(link.prevHash);
@@ -90,7 +91,8 @@ export class EntryBuffer {
   /** Drops everything up to the commit index. */
   prune(commit: Seq): void {
     for (const [key, { entry }] of this.#byHash) if (entry.seq <= commit) this.#remove(key);
-    for (const [key, { seq }] of this.#claims) if (seq <= commit) this.#claims.delete(key);
+    for (const [key, { seq }] of this.#checkpoints)
+      if (seq <= commit) this.#checkpoints.delete(key);
   }
 
   #remove(key: string): void {

@@ -69,39 +69,48 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   };
   const hear = (part, events = []) =>
     machine.read(letterOf(ben, { sentAt: state.clock + 1, ...part }), events, Infinity, now);
-  return { hear, machine, now, plan, post, state, write, claims: () => machine.claims(now.wall) };
+  return {
+    hear,
+    machine,
+    now,
+    plan,
+    post,
+    state,
+    write,
+    report: () => machine.deliveryReport(now.wall),
+  };
 }
 
 test('a text is left only for its recipients, and a later member gets a letter of its own', () => {
-  const { claims, machine, plan, post, write } = adaWith();
+  const { report, machine, plan, post, write } = adaWith();
   write();
   post();
   machine.group = { ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] };
-  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
+  expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
   expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
 
 test('the letters of a removed member count as gone', () => {
-  const { claims, hear, machine, now, plan, write } = adaWith({ devices: [ada, ben, cleo] });
+  const { report, hear, machine, now, plan, write } = adaWith({ devices: [ada, ben, cleo] });
   hear({});
   write();
   for (const relay of ['a', 'b'])
     machine.served(relay, { id: 'x', author: cleo.nostr, createdAt: START, tag: null }, now);
   hear({ sender: cleo.member, messages: [text(1)] }, ['x']);
-  expect(claims().deliveries[0].leftFor).toContain(ben.member.key);
+  expect(report().deliveries[0].leftFor).toContain(ben.member.key);
   machine.group = { ...machine.group, devices: [ada, ben], absent: [ben] };
-  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+  expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
   expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
 
 test('two relays with one address hold one copy, and the second goes to another address', () => {
-  const { claims, plan, post, write } = adaWith({ addressOf: (url) => url.replace('b', 'a') });
+  const { report, plan, post, write } = adaWith({ addressOf: (url) => url.replace('b', 'a') });
   write();
   post(['a', 'b']);
-  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+  expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
   expect(plan()).toMatchObject({ task: 'copy', relays: ['c'] });
   post(['c']);
-  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+  expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
 });
 
 /** Ada has replaced the relays x and y. Ben's receipt does not show that, and a text is on the new ones. */
@@ -116,15 +125,15 @@ function afterReplacement() {
 }
 
 test('a text is left for a device that may lack a choice only once both lists have it', () => {
-  const { claims, hear, machine, plan, post } = afterReplacement();
+  const { report, hear, machine, plan, post } = afterReplacement();
   for (const relay of ['x', 'y']) {
-    expect(claims().deliveries).toMatchObject([{ leftFor: [] }]);
+    expect(report().deliveries).toMatchObject([{ leftFor: [] }]);
     expect(plan()).toMatchObject({ task: 'copy', relays: [relay] });
     post([relay]);
   }
-  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
+  expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
   machine.lost('a', `${START}`);
-  expect(claims().deliveries).toMatchObject([{ leftFor: [] }]);
+  expect(report().deliveries).toMatchObject([{ leftFor: [] }]);
   hear({ receipt: { commit: 7, seen: 7 } });
   expect(machine.relays).toEqual(RELAYS);
 });
@@ -137,8 +146,8 @@ test('a copy on a replaced relay leaves the receipt due', () => {
 });
 
 test('replaced relays that are gone hold nothing up', () => {
-  const { claims, machine, plan } = afterReplacement();
-  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
+  const { report, machine, plan } = afterReplacement();
+  expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
   const relays = machine.relays.map((url) =>
     RELAYS.includes(url) ? { url, state: 'read', tokens: 10 } : { url, state: 'out', tokens: 0 },
   );
@@ -147,26 +156,26 @@ test('replaced relays that are gone hold nothing up', () => {
 });
 
 test('a day before the relays drop a text, it counts as gone and is posted again', () => {
-  const { claims, hear, now, plan, post, write } = adaWith();
+  const { report, hear, now, plan, post, write } = adaWith();
   hear({});
   write();
   post();
   now.wall += 12 * DAY_MS;
-  expect(claims().deliveries).toMatchObject([{ leftFor: [ben.member.key] }]);
+  expect(report().deliveries).toMatchObject([{ leftFor: [ben.member.key] }]);
   now.wall += DAY_MS;
-  expect(claims()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
+  expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
   expect(plan({ isFlushing: true }).task).toBe('repair');
 });
 
 test('an expired text for a silent device is stranded until that device is heard', () => {
-  const { claims, hear, now, post, write } = adaWith();
-  const stranded = () => claims().deliveries.map(({ isStranded }) => isStranded === true);
+  const { report, hear, now, post, write } = adaWith();
+  const stranded = () => report().deliveries.map(({ isStranded }) => isStranded === true);
   hear({});
   write();
   post();
   expect(stranded()).toEqual([false]);
   now.wall += 30 * DAY_MS;
-  expect(claims()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
+  expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [] }] });
   write();
   expect(stranded()).toEqual([true, false]);
   hear({});
@@ -229,7 +238,7 @@ test('a post that fails delays only its own task', () => {
 
 test('a welcome counts only on a relay that has served the request, and goes there first', () => {
   const newcomer = { ...cleo, publishedBy: ada.member.key, publishedAt: START };
-  const { claims, machine, now, plan, write } = adaWith({ devices: [ada, newcomer] });
+  const { report, machine, now, plan, write } = adaWith({ devices: [ada, newcomer] });
   machine.served('c', { id: 'r', author: cleo.nostr, createdAt: START, tag: 'invite' }, now);
   const job = plan();
   expect(job).toMatchObject({ kind: 'welcome', relays: ['c'] });
@@ -249,7 +258,7 @@ test('a welcome counts only on a relay that has served the request, and goes the
       ...machine.begin(job, now),
     };
     machine.finish(job, letter, [{ id: storedAt.join(), createdAt: START, storedAt }], now);
-    return claims().deliveries[0].leftFor;
+    return report().deliveries[0].leftFor;
   };
   expect([leftAfter(['a', 'b']), leftAfter(['c'])]).toEqual([[], [cleo.member.key]]);
 });

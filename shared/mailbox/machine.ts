@@ -382,7 +382,7 @@ export class MailMachine {
   }
 
   /** The delivery state of the user's own records, for display. */
-  claims(wall: number): DeliveryReport {
+  deliveryReport(wall: number): DeliveryReport {
     const { devices, self } = this.group;
     const needs = new Needs(this.#state, this.group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);

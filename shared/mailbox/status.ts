@@ -119,7 +119,7 @@ export function isOnServer(mail: FileMail | null | undefined): boolean {
   return (mail?.kind === 'stored' || mail?.kind === 'refused') && mail.copies > 0;
 }
 
-/** A join request that waits in the mailbox is still admitted for this long after its invite has ended, milliseconds. */
+/** A join request that waits in the mailbox is still admitted for this long after its invite has ended. */
 export const INVITE_GRACE_MS = 3 * DAY_MS;
 
 /** Whether an invite is usable, or has ended within the grace. */

@@ -4,7 +4,7 @@
  */
 import { ADMISSION, REMOVAL, RETIREMENT, REVOCATION } from './record.ts';
 
-/** Maximum drift: a timestamp further ahead of the wall clock is ignored, milliseconds. */
+/** Maximum drift: timestamps that are more than this ahead of the wall clock are ignored. */
 export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
 
 /**

@@ -54,7 +54,7 @@ import { violated } from './violation.ts';
 
 /** Wall clock at the start of a run. */
 const WALL_START = 1_800_000_000_000;
-/** Timeout of a graceful leave, after which the process exits anyway, milliseconds. */
+/** Timeout of a graceful leave, after which the process exits anyway. */
 const LEAVE_MS = 1_500;
 /** Refusal reasons that concern the whole process, not just one connection. */
 const ENDS: ReadonlySet<RefusalReason> = new Set([
@@ -63,9 +63,9 @@ const ENDS: ReadonlySet<RefusalReason> = new Set([
   'ID_CLASH',
   'REMOVED',
 ]);
-/** Maximum read latency once all faults are healed, milliseconds. */
+/** Maximum read latency once all faults are healed. */
 const READ_MS = 2;
-/** Maximum timer lateness, milliseconds. */
+/** Maximum timer lateness. */
 const TIMER_LATE_MS = 1;
 
 /** Callbacks from the hosts to the driver of the run. */

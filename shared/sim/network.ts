@@ -19,7 +19,7 @@ import {
 import type { SimOptions } from './options.ts';
 import { violated } from './violation.ts';
 
-/** Delay before redialling a peer that refused, milliseconds. */
+/** Delay before redialling a peer that refused. */
 const REFUSED_MS = 800;
 
 /** Connection behaviour that does not depend on the seed. */

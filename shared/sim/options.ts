@@ -147,7 +147,7 @@ export interface SimOptions {
   readonly weights: FaultWeights;
 }
 
-/** Eviction timeout, milliseconds; short, so that runs include evictions. */
+/** Eviction timeout; short, so that runs include evictions. */
 const EVICT_MS = 2_600;
 
 /** Longer than any run. */

@@ -67,7 +67,7 @@ const TRAP_ACTS: readonly TrapAction[] = [
 /** Share of refusals among a Byzantine peer's actions. Each costs it a connection for a while. */
 const REFUSALS = 0.04;
 
-/** Mean delay before a locked-out Byzantine peer is restarted, milliseconds. */
+/** Mean delay before a locked-out Byzantine peer is restarted. */
 const LOCKED_OUT_MS = 2_000;
 
 type Fault = keyof FaultWeights;

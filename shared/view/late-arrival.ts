@@ -2,7 +2,7 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import { type Clocks, writtenAt } from './written-at.ts';
 
-/** A message delayed by more than this is late, milliseconds. */
+/** A message delayed by more than this is late. */
 const LATE_MS = 15 * 60_000;
 
 /** What a peer knows about the arrival of the messages that have just become final. */

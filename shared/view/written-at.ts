@@ -12,7 +12,7 @@ export interface Clocks {
 /** No known offsets: every timestamp is taken as it is. */
 export const NO_CLOCKS: Clocks = { now: Infinity, ahead: {} };
 
-/** Clock samples are delayed in transit, so a corrected time may be late by up to this much, milliseconds. */
+/** Clock samples are delayed in transit, so a corrected time may be late by up to this much. */
 const SKEW_ERROR_MS = 60_000;
 
 /** The corrected time, milliseconds since 1970. Uncorrected if the author's offset is unknown. */

@@ -8,7 +8,7 @@ import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from '
 import { texts } from '../i18n/index.ts';
 import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
-/** How long a notice stays, milliseconds. */
+/** How long a notice stays. */
 const NOTICE_MS = 6_000;
 
 /** `onShared` is called once the user has chosen an option. */

@@ -11,7 +11,7 @@ import type { PeerProcess } from '../peer-process.ts';
 import { openTrial, plainNetwork } from '../trial.ts';
 
 const IDS = [1, 2, 3];
-/** The peers write for up to this long before a kill, milliseconds. */
+/** The peers write for up to this long before a kill. */
 const WRITING_MS = 800;
 /** The checker also inspects all data folders after this many kills. */
 const KILLS_A_CHECK = 50;

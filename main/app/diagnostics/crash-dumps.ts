@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { app, crashReporter, dialog, shell } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 
-/** Retention of dumps, milliseconds. A dump can contain message texts, including deleted ones. */
+/** Retention of dumps. A dump can contain message texts, including deleted ones. */
 const DUMP_AGE_MAX_MS = 7 * 24 * 60 * 60 * 1000;
 
 /** Writes crash dumps below the log folder. Call before Electron is ready, so that all later processes are covered. */

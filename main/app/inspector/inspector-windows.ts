@@ -20,7 +20,7 @@ import { confineRenderer, pagePreferences, INSPECTOR_URL } from '../security/har
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
-/** Maximum delivery skew between simultaneous trace events from different local processes, milliseconds. */
+/** Maximum delivery skew between simultaneous trace events from different local processes. */
 const PROCESSES_APART_MS = 150;
 /** Maximum delay of the trace events of remote members, which send batches a few times a second. */
 const MEMBERS_APART_MS = 600;

@@ -28,13 +28,13 @@ export interface LiveRecording {
   readonly end: () => Promise<void>;
 }
 
-/** Interval at which new events are sent to the window, milliseconds. */
+/** Interval at which new events are sent to the window. */
 const FLUSH_MS = 100;
 
 /** More events than this within {@link FLUSH_MS} pause the recording. That is a few hundred messages. */
 const EVENTS_PER_FLUSH_MAX = 2_000;
 
-/** Length of that pause, milliseconds. */
+/** Length of that pause. */
 const PAUSE_MS = 2_000;
 
 /** Maximum events in a recording. They take a few hundred megabytes, and an idle group needs hours to get there. */

@@ -4,7 +4,7 @@
  */
 import type { WebContents } from 'electron';
 
-/** How long a click stays valid, milliseconds; a busy renderer may react this late. */
+/** How long a click stays valid; a busy renderer may react this late. */
 const ACTIVATION_MS = 5_000;
 
 /** Monotonic time of the last unconsumed click. */

@@ -27,7 +27,7 @@ interface SleepBlockerOptions {
   readonly isOnBattery: () => boolean;
 }
 
-/** Polling interval of the power source, milliseconds: not every system reports unplugging. */
+/** Polling interval of the power source: not every system reports unplugging. */
 const POLL_MS = 60_000;
 
 /** Blocks system sleep, so that this peer stays available to its groups. */

@@ -17,9 +17,9 @@ export interface TrayOptions {
   readonly quit: () => void;
 }
 
-/** Timeout of the D-Bus query, milliseconds. */
+/** Timeout of the D-Bus query. */
 const DBUS_TIMEOUT_MS = 1_000;
-/** Delay between queries while the desktop is starting, milliseconds. */
+/** Delay between queries while the desktop is starting. */
 const RETRY_MS = 1_000;
 const RETRIES = 20;
 

@@ -8,7 +8,7 @@ import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../peer/logger.ts';
 
-/** Delay of the first check, so that it does not slow the startup, milliseconds. */
+/** Delay of the first check, so that it does not slow the startup. */
 const FIRST_MS = 10_000;
 const AGAIN_MS = DAY_MS;
 const NEWS_LINES = 3;

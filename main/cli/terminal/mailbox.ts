@@ -17,7 +17,7 @@ export async function runMailboxCommand(peer: Peer, argument: string): Promise<L
     return (lines.length === 0 ? [OFF] : lines).map((line) => `-- ${line}`);
   }
   if (argument === 'out' || argument === 'in') {
-    await peer.mailbox.stayOut({ isOut: argument === 'out' });
+    await peer.mailbox.setOptedOut({ isOut: argument === 'out' });
     // While the mailbox is on, the change of status prints a line.
     if (peer.mailbox.isOn) return [];
     return [

@@ -111,7 +111,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       push.afterTurn(ready);
     },
     accepted: (message) => outbox.accepted(message),
-    dropped: (id) => outbox.refuse(id, CLOSED_BEFORE_STORED),
+    dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
     isEnding: () => lifecycle.isEnding,
@@ -124,7 +124,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     },
     onAccepted: (message, correlationId) =>
       lifecycle.emit({ kind: 'accepted', message, correlationId }),
-    onRefused: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
+    onRejected: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
   });
   const group: GroupState = new GroupState({
     core,

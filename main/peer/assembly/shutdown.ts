@@ -17,7 +17,7 @@ import type { PeerNetwork } from '../replica-host/runtime/network.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { withTimeout } from '../with-timeout.ts';
 
-/** How long a graceful leave waits for the group, milliseconds; closing gets the rest of three seconds. */
+/** How long a graceful leave waits for the group; closing gets the rest of three seconds. */
 const LEAVE_MS = 2_300;
 
 const OUTCOME_UNKNOWN: PeerError = {
@@ -102,7 +102,7 @@ export class Shutdown {
     core.stop();
     void network.connections?.close();
     void this.#deps.mailbox.close();
-    outbox.refuseQueued(CLOSED_BEFORE_STORED);
+    outbox.rejectQueued(CLOSED_BEFORE_STORED);
     lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
@@ -117,7 +117,7 @@ export class Shutdown {
 
   async #leave(): Promise<void> {
     this.#deps.core.drain();
-    this.#deps.outbox.refuseQueued(CLOSED_BEFORE_STORED);
+    this.#deps.outbox.rejectQueued(CLOSED_BEFORE_STORED);
     await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
   }
@@ -144,7 +144,7 @@ export class Shutdown {
       const { core, lifecycle, outbox } = this.#deps;
       this.#closing = this.#close();
       lifecycle.enter('closing');
-      outbox.refuseQueued(CLOSED_BEFORE_STORED);
+      outbox.rejectQueued(CLOSED_BEFORE_STORED);
       core.reportQueuedMessages();
     }
     return this.#closing;
@@ -162,7 +162,7 @@ export class Shutdown {
       await rejoinWithNewId({ metadata, store }, core.durablePromise, rollbackPromise);
     }
     await store.close();
-    outbox.refuseAll(OUTCOME_UNKNOWN);
+    outbox.rejectAll(OUTCOME_UNKNOWN);
     lifecycle.emit({ kind: 'closed' });
     lifecycle.enter('muted');
   }

@@ -36,7 +36,7 @@ import { UnreadTracker, type UnreadTrackerOptions } from './reading/unread-track
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;
-/** While the peer catches up, a message older than this counts as missed, milliseconds. */
+/** While the peer catches up, a message older than this counts as missed. */
 const MISSED_AFTER_MS = 60_000;
 
 /** The view before any row is loaded. */

@@ -11,7 +11,7 @@ import type { Logger } from '../logger.ts';
 import type { JoinRequester, LocalDiscovery, DiscoveringPeer } from '../network/local-discovery.ts';
 import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 
-/** How long a group stays visible, milliseconds. */
+/** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;
 /** Join requests that may be pending at once; further ones are refused. */
 const REQUESTS_MAX = 10;

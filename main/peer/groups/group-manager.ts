@@ -42,9 +42,9 @@ export interface GroupManagerOptions extends Omit<
 
 /** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
 const OPENS_AT_ONCE = 8;
-/** A group that takes longer than this to open gives up its concurrency slot, milliseconds. */
+/** A group that takes longer than this to open gives up its concurrency slot. */
 const OPEN_SLOT_MS = 2_000;
-/** The longest wait for {@link GroupListener.beforeShutdown}, milliseconds. */
+/** The longest wait for {@link GroupListener.beforeShutdown}. */
 const SHUTDOWN_WAIT_MS = 1_000;
 
 export class GroupManager {

@@ -67,9 +67,9 @@ export interface NotifierOptions {
 /** Messages queued for one notification, the newest last. */
 type Batch = Map<MessageId, NotifiableMessage>;
 
-/** Minimum interval between two notifications of one group, milliseconds. */
+/** Minimum interval between two notifications of one group. */
 const THROTTLE_MS = 5_000;
-/** Debounce of the summary: it shows once no missed message has arrived for this long, milliseconds. */
+/** Debounce of the summary: it shows once no missed message has arrived for this long. */
 const SUMMARY_DEBOUNCE_MS = 3_000;
 /** How long an idle device delays a notification, in case the user reads the message on another device; milliseconds. */
 const HOLD_MS = 10_000;

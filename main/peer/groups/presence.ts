@@ -21,13 +21,13 @@ import type { Presence as AnyPresence, TracePresence } from '../../../shared/pro
 import { wallNow } from '../clock.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
-/** Interval at which the typing indicator is resent while the user types, milliseconds. */
+/** Interval at which the typing indicator is resent while the user types. */
 const TYPING_REFRESH_MS = 3_000;
-/** A typing indicator expires after this long without a refresh, milliseconds. */
+/** A typing indicator expires after this long without a refresh. */
 const TYPING_EXPIRY_MS = 6_000;
-/** Minimum interval between the user's read receipts, milliseconds. */
+/** Minimum interval between the user's read receipts. */
 const RECEIPT_INTERVAL_MS = 1_000;
-/** Granularity of last-seen times, milliseconds: a crash of this app loses at most this much. */
+/** Granularity of last-seen times: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
 
 /** Most pending messages that are remembered as held by one member. */

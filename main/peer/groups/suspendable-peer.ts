@@ -13,7 +13,7 @@ import { disconnectedStatus } from '../replica-host/runtime/status.ts';
 import { endsGroup } from './opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
-/** Delay between attempts to reopen a peer, milliseconds. */
+/** Delay between attempts to reopen a peer. */
 const RETRY_MS = 1_000;
 /** Failed attempts before the user sees a warning. The network is usually up sooner. */
 const QUIET_TRIES = 10;

@@ -11,11 +11,11 @@ import { monotonicNow } from '../clock.ts';
 import type { Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
 
-/** Interval at which a watching member renews its subscription, milliseconds. */
+/** Interval at which a watching member renews its subscription. */
 const RENEW_MS = 3_000;
-/** A subscription expires after this long without renewal, milliseconds. */
+/** A subscription expires after this long without renewal. */
 const SUBSCRIPTION_MS = 8_000;
-/** Interval at which trace events are sent to watching members, milliseconds. */
+/** Interval at which trace events are sent to watching members. */
 const SEND_MS = 250;
 /** Characters per batch; a frame holds at most 256 KiB. */
 const BATCH_CHARS_MAX = 60_000;
@@ -23,7 +23,7 @@ const BATCH_CHARS_MAX = 60_000;
 const UNSENT_MAX = 5_000;
 /** Log entries in the initial state that a new subscriber gets. */
 const LOG_MAX = 30;
-/** A member that sends no events for this long counts as no longer sharing, milliseconds. */
+/** A member that sends no events for this long counts as no longer sharing. */
 const SHARING_EXPIRY_MS = 2_000;
 /**
  * Cap on the characters that members can send to one inspector, which holds them in memory. An honest member needs

@@ -18,7 +18,7 @@ import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const FIRST_SCREEN_MS = 1_000;
-/** The longest that notes delay leaving a group, milliseconds. */
+/** The longest that notes delay leaving a group. */
 const LEAVING_MS = 5_000;
 
 export interface UserStateOptions
@@ -98,7 +98,7 @@ export class UserState implements GroupListener {
   }
 
   /** The user has written in a group or chat that has not admitted them yet. */
-  onEarlyChanged(): void {
+  onEarlyMessagesChanged(): void {
     this.#direct.loaded?.repair();
   }
 

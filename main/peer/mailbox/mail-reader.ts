@@ -161,7 +161,7 @@ export class MailReader {
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
-    for (const claim of this.#checkpointsIn(letter)) this.#entries.addCheckpoint(claim);
+    for (const checkpoint of this.#checkpointsIn(letter)) this.#entries.addCheckpoint(checkpoint);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
     if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
@@ -227,10 +227,10 @@ export class MailReader {
     for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
       const commit = this.#commit;
       this.#entries.prune(commit);
-      const trusted = this.#entries.claims.filter(({ by }) => this.#mayExtendLog(by));
-      for (const claim of trusted) {
-        const run = this.#entries.runTo(claim, commit);
-        if (run !== null) this.#step({ kind: 'checkpoint', ...claim, promised: null, run });
+      const trusted = this.#entries.checkpoints.filter(({ by }) => this.#mayExtendLog(by));
+      for (const checkpoint of trusted) {
+        const run = this.#entries.runTo(checkpoint, commit);
+        if (run !== null) this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, run });
         if (this.#commit > commit) break;
       }
       if (this.#commit === commit) return;

@@ -125,13 +125,13 @@ export class Mailbox {
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
-  async stayOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
+  async setOptedOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
     const state = await this.#loadState();
     if (state === null || state.data.isOut === isOut) return;
     state.data.isOut = isOut;
     state.changed();
     await state.save();
-    await this.#switch();
+    await this.#startOrStop();
   }
 
   /** See `Push.publish`. */
@@ -169,7 +169,7 @@ export class Mailbox {
     const machine = this.#state?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
     machine.group = this.#roster.view;
-    return machine.claims(wallNow());
+    return machine.deliveryReport(wallNow());
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
@@ -248,7 +248,7 @@ export class Mailbox {
       state.beginJoin(invite.ticket.invite.key, inviteRelays);
     else if (mayBeJoining) state.rewind(wallNow());
     this.#report();
-    void this.#switch();
+    void this.#startOrStop();
     if (!this.isOn || !this.#takesPart) return false;
     this.#readTimer = setTimeout(() => this.#onRead(), BACKLOG_MS);
     return true;
@@ -257,7 +257,7 @@ export class Mailbox {
   /** Called once the replica has started and the outbox is open. */
   afterStart(): void {
     this.#restoreCheckpoint();
-    this.#applyOption();
+    this.#applyConfiguredServers();
   }
 
   /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
@@ -272,7 +272,7 @@ export class Mailbox {
   }
 
   /** Applies the `choose` lists of the options. */
-  #applyOption(): void {
+  #applyConfiguredServers(): void {
     const { group, options, outbox } = this.#deps;
     const state = this.#state;
     if (state === null || !group.isAdmin) return;
@@ -314,7 +314,7 @@ export class Mailbox {
       data.withoutQuorumSince = status.established ? null : (data.withoutQuorumSince ?? wallNow());
     if (status?.stale === true) this.#askForRefill();
     if (service !== null && this.#shouldRun) service.wake();
-    else if (!this.#isSwitching) void this.#switch();
+    else if (!this.#isSwitching) void this.#startOrStop();
   }
 
   /**
@@ -388,7 +388,7 @@ export class Mailbox {
   }
 
   /** Starts or stops the service. Calls are serialised. */
-  #switch(): Promise<void> {
+  #startOrStop(): Promise<void> {
     this.#isSwitching = true;
     const switching = this.#switching
       .then(() => this.#switchNow())
@@ -401,7 +401,7 @@ export class Mailbox {
   async #switchNow(): Promise<void> {
     const state = this.isOn ? await this.#loadState() : this.#state;
     if (state === null || this.#isClosed) return;
-    this.#applyOption();
+    this.#applyConfiguredServers();
     if (!this.#takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
     while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)

@@ -25,7 +25,7 @@ import {
   OutboundConnections,
   type EstablishedConnection,
   BENIGN_REFUSALS,
-} from './outgoing-calls.ts';
+} from './outbound-connections.ts';
 import type { Transport, Channel, Listening, Route } from './transport.ts';
 import { Connection, type ConnectionOwner, type ConnectionEnd } from './connection/connection.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
@@ -56,7 +56,7 @@ import { Relay } from './relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
 
-/** How often connections are checked for idle timeouts, milliseconds. */
+/** How often connections are checked for idle timeouts. */
 const WATCH_MS = 1_000;
 const watches = new SharedTimer(WATCH_MS);
 /** Size of the cache of encoded messages. */

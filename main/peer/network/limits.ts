@@ -57,7 +57,7 @@ export const PAGE_CONNECTION_LIMITS = {
  */
 export const PAGE_READS_A_SECOND = 2_400;
 
-/** An HTTP connection on which nothing moves for this long is closed, milliseconds. */
+/** An HTTP connection on which nothing moves for this long is closed. */
 export const PAGE_IDLE_MS = 15_000;
 
 /**
@@ -181,7 +181,7 @@ export const READ_PAUSE_MS_MIN = 20;
  */
 export const NETWORK_POLL_MS = 500;
 
-/** TCP connect timeout, milliseconds. In a LAN a host accepts or refuses within a millisecond. */
+/** TCP connect timeout. In a LAN a host accepts or refuses within a millisecond. */
 export const CONNECT_MS = 1_500;
 
 /**
@@ -190,13 +190,13 @@ export const CONNECT_MS = 1_500;
  */
 export const WINDOWS_CONNECT_MS = 3_500;
 
-/** TLS handshake timeout, milliseconds: one round trip and a key exchange. */
+/** TLS handshake timeout: one round trip and a key exchange. */
 export const CRYPTO_HANDSHAKE_MS = 3_000;
 
-/** Hole-punching timeout, milliseconds: with two restrictive NATs it takes about ten seconds to fail. */
+/** Hole-punching timeout: with two restrictive NATs it takes about ten seconds to fail. */
 export const PUNCH_MS = 15_000;
 
-/** How often a peer checks that it is announced in the DHT, milliseconds. */
+/** How often a peer checks that it is announced in the DHT. */
 export const DHT_POLL_MS = 3_000;
 
 /**
@@ -241,7 +241,7 @@ export const COALESCE_BYTES_MAX = 128 * 1024;
  */
 export const PROBE_MS = 500;
 
-/** How long a connection through the DHT or a relay may take to answer a ping after a network change, milliseconds. */
+/** How long a connection through the DHT or a relay may take to answer a ping after a network change. */
 export const FAR_PROBE_MS = 1_500;
 
 /**
@@ -250,7 +250,7 @@ export const FAR_PROBE_MS = 1_500;
  */
 export const ACTIVITY_REPORT_MS = 20;
 
-/** Idle time after which an established connection is pinged, milliseconds. */
+/** Idle time after which an established connection is pinged. */
 export const KEEP_ALIVE_MS = 3_000;
 
 /**
@@ -267,10 +267,10 @@ export const IDLE_TIMEOUT_MS = 6_000;
 export const FAR_KEEP_ALIVE_MS = 1_500;
 export const FAR_IDLE_TIMEOUT_MS = 3_000;
 
-/** The first redial delay, milliseconds; doubles up to {@link REDIAL_MAX_MS}. */
+/** The first redial delay; doubles up to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;
 
-/** The longest delay for a peer that is expected or was recently connected, milliseconds. */
+/** The longest delay for a peer that is expected or was recently connected. */
 export const REDIAL_MAX_MS = 2_000;
 
 /** The delay for an offline peer, as a share of its offline time. A peer that comes back dials the others itself. */
@@ -282,7 +282,7 @@ export const REDIAL_AWAY_SHARE = 0.1;
  */
 export const REDIAL_AWAY_EACH_MS = 10_000;
 
-/** The upper bound of that cap, milliseconds. */
+/** The upper bound of that cap. */
 export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
 
 /**
@@ -292,10 +292,10 @@ export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
 export const REDIAL_FAR_FIRST_MS = 300;
 export const REDIAL_FAR_MAX_MS = 20_000;
 
-/** The delay after a refusal that only a user can resolve, milliseconds. */
+/** The delay after a refusal that only a user can resolve. */
 export const REDIAL_REFUSED_MS = 10_000;
 
-/** A connection that lasted this long resets the backoff, milliseconds. */
+/** A connection that lasted this long resets the backoff. */
 export const STABLE_CONNECTION_MS = 1_000;
 
 /**
@@ -304,5 +304,5 @@ export const STABLE_CONNECTION_MS = 1_000;
  */
 export const LIVENESS_CHECK_MS = 300;
 
-/** How long a closing connection may take to flush its queue before it is destroyed, milliseconds. */
+/** How long a closing connection may take to flush its queue before it is destroyed. */
 export const CLOSE_MS = 500;

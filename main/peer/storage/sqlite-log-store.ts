@@ -24,7 +24,7 @@ import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
-/** How long a write that is not urgent may be buffered, milliseconds. */
+/** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;
 
 const NOTHING = new Uint8Array(0);

@@ -16,7 +16,7 @@ import type { StorageReply, StorageRequest } from './storage-messages.ts';
 /** A batch ends after this many bytes of writes, even if more are queued. This bounds one fsync. */
 const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Delay from opening to the background check, milliseconds, so that the conversation is on screen first. */
+/** Delay from opening to the background check, so that the conversation is on screen first. */
 const CHECK_AFTER_MS = 2_000;
 /**
  * Pause between two steps of the check, milliseconds. The check coincides with the user's first scrolling, and must leave it

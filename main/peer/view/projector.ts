@@ -40,7 +40,7 @@ const INDEXED_AT_ONCE = 500;
 /** Signatures verified before yielding to the event loop; each takes 0.1 ms. */
 const VERIFIED_AT_ONCE = 64;
 
-/** Background work pauses for this long after a query for rows, milliseconds, to leave the CPU to a window that is scrolling. */
+/** Background work pauses for this long after a query for rows, to leave the CPU to a window that is scrolling. */
 const BACKGROUND_PAUSE_MS = 300;
 
 export interface ProjectorSource extends ViewSource {

@@ -21,7 +21,7 @@ const FOR_LOCKSTEP = '_lockstep';
  * once, and replies to each. In a larger network, what is dropped is repeated a second later.
  */
 const DATAGRAMS_A_SECOND = { fromOne: 50, fromAll: 200 };
-/** How often binding is retried, milliseconds: another program may hold the port exclusively. */
+/** How often binding is retried: another program may hold the port exclusively. */
 const RETRY_MS = 5_000;
 
 export interface MulticastListener {

@@ -15,7 +15,7 @@ import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/i
 import type { DiscoveringPeer } from '../../peer/network/local-discovery.ts';
 import { type BeaconAnswer, BEACON_ENTRY_BYTES, BEACON_NONCE_BYTES } from './service-records.ts';
 
-/** How long a nonce can be answered, milliseconds. A host in the same network takes a fraction of a second. */
+/** How long a nonce can be answered. A host in the same network takes a fraction of a second. */
 const ANSWER_MS = 5_000;
 /** Entries are padded with random ones to a multiple of this, which hides how many groups a user has. */
 const PACK = 8;

@@ -20,7 +20,7 @@ import { walStateOf, walDamage } from './wal-check.ts';
 /** Page cache, KiB: writes touch only the ends of three B-trees. */
 const CACHE_KIB = 2_048;
 
-/** How long to wait for the lock, milliseconds: a killed process holds it until the operating system has cleaned up. */
+/** How long to wait for the lock: a killed process holds it until the operating system has cleaned up. */
 export const LOCK_WAIT_MS = 1_500;
 
 /** Scans of a WAL that seems corrupt, and the pause between them, milliseconds. */

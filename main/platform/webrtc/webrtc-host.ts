@@ -9,7 +9,7 @@ import {
   type WebRtcOptions,
 } from '../../peer/network/webrtc/peer-connections.ts';
 
-/** How often a process is checked for having no connections, milliseconds. */
+/** How often a process is checked for having no connections. */
 const IDLE_MS = 60_000;
 
 export interface HostProcess {

@@ -47,7 +47,7 @@ import { useTypeToFocus } from './use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
 import './composer.css';
 
-/** Delay before a submitted text is shown as not yet accepted, milliseconds. */
+/** Delay before a submitted text is shown as not yet accepted. */
 const NOT_SENT_DELAY_MS = 300;
 
 /** Longest group title that fits into the placeholder, UTF-16 units. */

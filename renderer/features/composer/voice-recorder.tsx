@@ -16,7 +16,7 @@ import './voice-recorder.css';
 /** Number of level samples shown, one per tenth of a second. */
 const SHOWN_LEVELS = 60;
 
-/** Holding the microphone button longer than this sends the recording on release, milliseconds. */
+/** Holding the microphone button longer than this sends the recording on release. */
 const HOLD_MS = 500;
 
 export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {

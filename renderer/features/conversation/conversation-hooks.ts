@@ -30,7 +30,7 @@ function subscribeFocus(onChange: () => void): () => void {
   };
 }
 
-/** The user counts as typing for this long after a key, milliseconds. */
+/** The user counts as typing for this long after a key. */
 const TYPING_MS = 5_000;
 
 /** Returns a stable function that tells whether the user is typing a message. Sending it ends that. */

@@ -4,7 +4,7 @@ import type { RowIndex } from '../../../shared/view/row.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import type { RowVirtualizer } from './virtual-rows.tsx';
 
-/** A row counts as read once its end has been on screen for this long, milliseconds. */
+/** A row counts as read once its end has been on screen for this long. */
 const DWELL_MS = 500;
 
 /** `first` is the place of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */

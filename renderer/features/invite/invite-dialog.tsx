@@ -15,7 +15,7 @@ import { isReachableFromInternet, addressScopeOf } from '../../text/address-scop
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
-import { GuestPreparation } from './guest-preparation.tsx';
+import { OfflineJoinOptions } from './offline-join-options.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
@@ -100,7 +100,7 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {works && isMailLink(own.link) && <GuestPreparation link={own.link} />}
+      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} />}
       {reach === 'here' && works && <PageCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} onHere={onHere} />}
       {clock !== null && (

@@ -14,7 +14,7 @@ import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
-import { TrustLine, WelcomeOffer } from './trust-line.tsx';
+import { TrustLine, DescriptionOffer } from './trust-line.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
@@ -87,7 +87,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
         {canShare ? t.browser.invite.share : t.invite.copy}
       </button>
       <TrustLine link={link} outcome={isCopied === null ? null : outcome} />
-      <WelcomeOffer link={link} />
+      <DescriptionOffer link={link} />
     </div>
   );
 }

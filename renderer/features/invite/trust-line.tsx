@@ -25,40 +25,42 @@ export function TrustLine(props: {
   readonly outcome?: string | null;
 }) {
   const { link, outcome } = props;
-  const offersWelcome = useOffersWelcome(link);
+  const offersDescription = useOffersDescription(link);
   return (
     <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
-      {outcome ?? (offersWelcome ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
+      {outcome ?? (offersDescription ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
     </p>
   );
 }
 
-function useOffersWelcome(link: string): boolean {
+function useOffersDescription(link: string): boolean {
   return (
     useChat(({ status }) => mayEditInfo(status) && !hasInvitePreview(status)) && isMailLink(link)
   );
 }
 
-export function WelcomeOffer({ link }: { readonly link: string }) {
+export function DescriptionOffer({ link }: { readonly link: string }) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
-  const offersWelcome = useOffersWelcome(link);
+  const offersDescription = useOffersDescription(link);
   // The invite dialog, while the editor is open above it. Saving removes the button, so the focus returns to the dialog.
   const [below, setBelow] = useState<HTMLElement | null>(null);
   useEffect(() => () => below?.focus(), [below]);
   return (
     <>
-      {offersWelcome && (
-        <WelcomeButton onWrite={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))} />
+      {offersDescription && (
+        <DescriptionButton
+          onWrite={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))}
+        />
       )}
       {below !== null && group !== undefined && (
-        <WelcomeDialog key={group} group={group} onClose={() => setBelow(null)} />
+        <DescriptionDialog key={group} group={group} onClose={() => setBelow(null)} />
       )}
     </>
   );
 }
 
 /** What the only member has written is meant for the guests, so pinning it is enough. */
-function WelcomeButton({ onWrite }: { readonly onWrite: (click: MouseEvent) => void }) {
+function DescriptionButton({ onWrite }: { readonly onWrite: (click: MouseEvent) => void }) {
   const { pinMessage } = useActions();
   const message = useChat((state) => founderMessageIn(state)?.id);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
@@ -92,7 +94,7 @@ function hasInvitePreview(status: PeerStatus | null): boolean {
 }
 
 /** Opens above the invite dialog, which has no room for the editor. */
-function WelcomeDialog(props: { readonly group: GroupRef; readonly onClose: () => void }) {
+function DescriptionDialog(props: { readonly group: GroupRef; readonly onClose: () => void }) {
   const { group, onClose } = props;
   const [draft, setDraft] = useDescriptionDraft(group);
   const form = useRef<HTMLDivElement>(null);

@@ -11,7 +11,7 @@ import './open-lists.css';
 /** Older lists can be found through search. */
 const LISTS_MAX = 100;
 
-/** Throttle interval for reloading while messages arrive, milliseconds. */
+/** Throttle interval for reloading while messages arrive. */
 const AGAIN_MS = 500;
 
 export function OpenLists() {

@@ -6,7 +6,7 @@ import { useChat } from '../../store/store-context.tsx';
 /** Page size, in messages. */
 const PAGE = 50;
 
-/** Delay before asking again while a group is being indexed, milliseconds. */
+/** Delay before asking again while a group is being indexed. */
 const AGAIN_MS = 1_000;
 
 /** `ask` must be memoised; a new function restarts at the first page. The previous listing stays until the next arrives. */

@@ -15,7 +15,7 @@ const RestoreDialog = lazy(async () => ({
   default: (await import('./restore-dialog.tsx')).RestoreDialog,
 }));
 
-/** How long after joining a group the recovery file is offered, milliseconds. A new user has other things to learn, and little to lose. */
+/** How long after joining a group the recovery file is offered. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * DAY_MS;
 
 export function RecoveryDialog(props: {

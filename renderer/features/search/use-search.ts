@@ -12,7 +12,7 @@ import { type AnyHit, findNewHits, isGoneSince } from './new-hits.ts';
 /** Hits per request. */
 const HITS_AT_ONCE = 50;
 
-/** Delay before repeating a search whose results may be stale, milliseconds. */
+/** Delay before repeating a search whose results may be stale. */
 const AGAIN_MS = 1_000;
 
 /** More hits are loaded when the current one is this close to the last. */

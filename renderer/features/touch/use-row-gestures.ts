@@ -1,7 +1,7 @@
 /** The touch gestures of a message: a long press, and a swipe to the right. */
 import { type PointerEvent, type TouchEvent, useEffect, useRef, useState } from 'react';
 
-/** Duration of a long press, milliseconds. Safari fires no `contextmenu` event for one. */
+/** Duration of a long press. Safari fires no `contextmenu` event for one. */
 const LONG_PRESS_MS = 450;
 
 /** Touch slop: a smaller movement is ignored, px. */

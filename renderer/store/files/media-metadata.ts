@@ -7,7 +7,7 @@ import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';
 
 /** Time of the thumbnail frame, in seconds: many videos start black. */
 const FRAME_AT = 1;
-/** Timeout for the first frame, which a corrupt file may never yield, milliseconds. */
+/** Timeout for the first frame, which a corrupt file may never yield. */
 const TIMEOUT_MS = 20_000;
 
 const FILE = { media: 'file', width: 0, height: 0, thumbnail: NO_THUMBNAIL } as const;

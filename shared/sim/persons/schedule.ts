@@ -60,7 +60,7 @@ export interface PersonsOutcome {
 interface Written {
   readonly message: Message;
   readonly intent: Intent;
-  /** The half in which it was written. */
+  /** The side of the network partition that wrote it. */
   readonly half: boolean;
 }
 

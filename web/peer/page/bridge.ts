@@ -18,7 +18,7 @@ import type { WantedFile } from '../messages.ts';
 import type { WorkerPort } from './held-requests.ts';
 import { trackOutcome } from './invitation.ts';
 
-/** How long a download's URL stays valid, milliseconds: the browser may ask the user first. */
+/** How long a download's URL stays valid: the browser may ask the user first. */
 const DOWNLOAD_MS = 60_000;
 
 /** `onJoined`: an invitation has been used. */

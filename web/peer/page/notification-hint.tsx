@@ -31,7 +31,9 @@ export function NotificationPermission({ children, onAccept }: Props) {
   const missing = state === 'blocked' ? { body: blocked, action: null } : unasked;
   return (
     <MissingNotificationPermission value={missing}>
-      <HostInviteHint value={<WaitingGuestsHint onAccept={onAccept} />}>{children}</HostInviteHint>
+      <HostInviteHint value={<WaitingInviteesHint onAccept={onAccept} />}>
+        {children}
+      </HostInviteHint>
     </MissingNotificationPermission>
   );
 }
@@ -91,7 +93,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
 }
 
 /** In the invite dialog: says that guests have to wait, unless a waiting guest rings this browser. */
-function WaitingGuestsHint({ onAccept }: Pick<Props, 'onAccept'>) {
+function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
   const { chooseSettings, setNotificationLevel } = useActions();
   const settings = useChat(({ app }) => app.settings);

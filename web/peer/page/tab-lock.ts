@@ -6,7 +6,7 @@
 
 const NAME = 'lockstep';
 
-/** How long another tab may take to release the lock at a reload, or to say that it holds it, milliseconds. */
+/** How long another tab may take to release the lock at a reload, or to say that it holds it. */
 const WAIT_MS = 400;
 
 export interface TabLockOptions {

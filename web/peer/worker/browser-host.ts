@@ -44,11 +44,11 @@ import { createSystemHandlers, readFile } from './system-requests.ts';
 import { UserState } from '../../../main/peer/groups/user-state.ts';
 import { describeBrowser } from './browser-name.ts';
 
-/** How long the page waits for its first group before it shows the opening state, milliseconds. */
+/** How long the page waits for its first group before it shows the opening state. */
 const PATIENCE_MS = 1_000;
 /** The other groups open once the page has had its first snapshot, and after this time at the latest; milliseconds. */
 const FIRST_SCREEN_MS = 2_000;
-/** Polling interval of the status on screen, milliseconds. */
+/** Polling interval of the status on screen. */
 const STATUS_POLL_MS = 1_000;
 
 /** Sending a file may go on, or even begin, while the page is hidden. */

@@ -12,7 +12,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeLastScreen } from '../last-screen.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 
-/** The delay from a change to the next write, milliseconds. */
+/** The delay from a change to the next write. */
 export const REWRITE_MS = 500;
 /** The most recently opened groups are cached. */
 const GROUPS_MAX = 5;

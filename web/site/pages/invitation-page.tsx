@@ -91,7 +91,7 @@ function Invited({ texts }: { readonly texts: SiteTexts }) {
   );
 }
 
-/** The script shows it for an invitation that names mailbox relays. */
+/** Hidden unless the invitation names mailbox relays. */
 function BrowserOffer({
   place,
   texts,

@@ -15,7 +15,7 @@ export function jsonMailboxCommands(): Readonly<Record<string, JsonCommand>> {
     'stay-out': jsonCommand(
       v.object({ on: onField() }),
       async ({ on }, { events, peer, correlationId }) => {
-        await peer.mailbox.stayOut({ isOut: on });
+        await peer.mailbox.setOptedOut({ isOut: on });
         events.reply('stay-out', { on }, correlationId);
       },
     ),

@@ -14,11 +14,11 @@ import type { Membership, Memberships } from './memberships.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import type { StateNotes } from './state-notes.ts';
 
-/** Debounce of the reconciliation, milliseconds. */
+/** Debounce of the reconciliation. */
 const RECONCILE_DEBOUNCE_MS = 200;
 /** Delay before read marks are sent in a note, unless the device sleeps or quits first; milliseconds. */
 const READ_MARKS_DELAY_MS = 2 * 3_600_000;
-/** Interval at which a retiring device polls whether another device has caught up, milliseconds. */
+/** Interval at which a retiring device polls whether another device has caught up. */
 const HAND_OVER_MS = 500;
 
 /** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */

@@ -20,7 +20,7 @@ import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
-/** Timeout for the other device's confirmation number, milliseconds; tripled if the pairing goes through the mailbox. */
+/** Timeout for the other device's confirmation number; tripled if the pairing goes through the mailbox. */
 const SILENT_MS = 10_000;
 const ENDED: readonly string[] = [
   'INVITE_EXPIRED',

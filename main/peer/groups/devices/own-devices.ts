@@ -25,9 +25,9 @@ import type { LinkedDevices } from './linked-devices.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
-/** How long writing a read-mark note may delay system sleep, milliseconds. */
+/** How long writing a read-mark note may delay system sleep. */
 const SLEEP_DELAY_MAX_MS = 500;
-/** The minimum interval between two notes that are triggered by the browser tab becoming hidden, milliseconds. */
+/** The minimum interval between two notes that are triggered by the browser tab becoming hidden. */
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {

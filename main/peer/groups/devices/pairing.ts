@@ -15,7 +15,7 @@ import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
 
-/** How long a pairing link is valid, milliseconds. */
+/** How long a pairing link is valid. */
 export const PAIRING_MS = 10 * 60_000;
 
 /** An empty invite store, so that no other peer of this user can join the pairing by its address alone. */

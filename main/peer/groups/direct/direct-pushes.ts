@@ -8,7 +8,7 @@ import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snaps
 import type { SettingsStore } from '../settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
-/** The least time between two notifications of one person's invitations, milliseconds. */
+/** The least time between two notifications of one person's invitations. */
 export const NOTIFY_MS = 3_600_000;
 
 export class DirectPushes {

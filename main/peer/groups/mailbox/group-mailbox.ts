@@ -17,7 +17,7 @@ import { localised, notReady } from '../error-text.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelaySupply } from './relay-supply.ts';
 
-/** The least time between two attempts to replace relays, milliseconds. */
+/** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
@@ -90,7 +90,7 @@ export class GroupMailbox implements MailboxHandlers {
   }
 
   stayOutOfMailbox({ isOut }: GroupArgs<'stayOutOfMailbox'>): Promise<Answer<'stayOutOfMailbox'>> {
-    return this.#run(async ({ mailbox }) => ok(await mailbox.stayOut({ isOut })));
+    return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut })));
   }
 
   dismissMailboxOffer(): null {

@@ -114,7 +114,7 @@ export interface OpeningAttempt {
   readonly joinProgress: JoinProgress;
 }
 
-/** Longest graceful leave, milliseconds; the peer promises 3 s, the rest is for closing files. */
+/** Longest graceful leave; the peer promises 3 s, the rest is for closing files. */
 const LEAVE_MAX_MS = 3_500;
 const DATA_IS_GONE: PeerError = {
   code: 'CORRUPT',

@@ -13,7 +13,7 @@ import { Alarm } from '../../clock.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
 import type { View } from '../../view/views.ts';
 
-/** Delay before unread messages are recounted, so that a burst is counted once, milliseconds. */
+/** Delay before unread messages are recounted, so that a burst is counted once. */
 const COUNT_MS = 50;
 
 /** A group's topics, with the user's read state for them. */

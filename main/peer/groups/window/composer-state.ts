@@ -23,7 +23,7 @@ export interface ComposerStateOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly store: SettingsStore;
   readonly onDraftChanged: () => void;
-  readonly onEarlyChanged: () => void;
+  readonly onEarlyMessagesChanged: () => void;
 }
 
 export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
@@ -55,20 +55,20 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
     const group = this.#options.manager.get(ref);
     group?.earlyMessages.add(text);
-    this.#options.onEarlyChanged();
-    this.sendQueuedMessages(ref);
+    this.#options.onEarlyMessagesChanged();
+    this.sendEarlyMessages(ref);
     group?.postGreetings();
     return null;
   }
 
   deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
     this.#options.manager.get(ref)?.earlyMessages.delete(index);
-    this.#options.onEarlyChanged();
+    this.#options.onEarlyMessagesChanged();
     return null;
   }
 
   /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
-  sendQueuedMessages(ref: GroupRef): void {
+  sendEarlyMessages(ref: GroupRef): void {
     const group = this.#options.manager.get(ref);
     if (group?.phase.kind !== 'open') return;
     group.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));

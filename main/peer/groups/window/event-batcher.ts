@@ -8,7 +8,7 @@ import type { Timer } from '#platform/runtime';
 import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../../shared/model.ts';
 
-/** One frame at 60 Hz, milliseconds. */
+/** One frame at 60 Hz. */
 export const FRAME_MS = 16;
 
 /** Events that carry complete state, so only the newest of each kind is sent. */

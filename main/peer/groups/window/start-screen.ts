@@ -249,7 +249,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
     // A group that answers at once opens before it is listed, so `WindowSession.onGroupEvent` could not send its early messages.
-    this.#window.composer.sendQueuedMessages(ref);
+    this.#window.composer.sendEarlyMessages(ref);
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
     // If the user has selected another group meanwhile, it stays selected.

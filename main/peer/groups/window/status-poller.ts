@@ -2,7 +2,7 @@
 import type { SharedTimer } from '../../network/shared-timer.ts';
 import { Alarm } from '../../clock.ts';
 
-/** Delay between new entries and the refresh, milliseconds. */
+/** Delay between new entries and the refresh. */
 const SOON_MS = 50;
 
 export class StatusPoller {

@@ -49,10 +49,10 @@ export interface WindowSessionOptions extends StartScreenOptions, NearbyOptions 
   readonly send: (event: RendererEvent) => void;
 }
 
-/** Card updates are delayed by this long, milliseconds, so that the renderer can mark messages as read first. */
+/** Card updates are delayed by this long, so that the renderer can mark messages as read first. */
 const CARDS_MS = 100;
 
-/** A longer delay would overflow a timer, milliseconds. */
+/** A longer delay would overflow a timer. */
 const ALARM_MAX_MS = 2 ** 30;
 
 /** Events after which the counts in the peer's status have changed without a status event. */
@@ -90,8 +90,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       manager,
       store,
       onDraftChanged: () => this.onGroupsChanged(),
-      onEarlyChanged: () => {
-        options.user.onEarlyChanged();
+      onEarlyMessagesChanged: () => {
+        options.user.onEarlyMessagesChanged();
         this.#emitAppView();
       },
     });
@@ -259,7 +259,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     const { store, manager } = this.#options;
     this.listings.onGroupEvent(event);
-    if (event.kind === 'phase-changed') this.composer.sendQueuedMessages(ref);
+    if (event.kind === 'phase-changed') this.composer.sendEarlyMessages(ref);
     if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);

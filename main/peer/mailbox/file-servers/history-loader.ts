@@ -44,7 +44,7 @@ type Failure = DownloadFailure | 'useless';
 /** A history that is one hash chain. */
 interface Verified {
   /** The voters' checkpoints that agree with the history, in log order. */
-  readonly claims: readonly Pick<VerifiedCheckpoint, 'by' | 'seq'>[];
+  readonly checkpoints: readonly Pick<VerifiedCheckpoint, 'by' | 'seq'>[];
   /** The last seq of each part. */
   readonly ends: readonly Seq[];
 }
@@ -148,7 +148,7 @@ export class HistoryLoader {
     const hash = bytesOfHex(offer.checkpoint.hash);
     const signed = group.current && checkpointSignedBytes(group.current.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
-    const claims: Verified['claims'][number][] = [];
+    const checkpoints: Verified['checkpoints'][number][] = [];
     const ends: Seq[] = [];
     const voterSets = new Map<Seq, string>();
     const voters = new Set<PeerKey>();
@@ -167,13 +167,17 @@ export class HistoryLoader {
         for (const { key } of votersIn(one)) voters.add(key);
       }
       for (const one of reader.checkpointsAmong(records))
-        if (voterSets.get(one.seq) === hexOf(one.hash)) claims.push({ by: one.by, seq: one.seq });
+        if (voterSets.get(one.seq) === hexOf(one.hash))
+          checkpoints.push({ by: one.by, seq: one.seq });
       ends.push(last.seq);
       this.#report((index + 1) / offer.parts.length / 2);
     }
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
-    claims.push({ by, seq });
-    return { claims: claims.filter((one) => voters.has(one.by) || core.isBound(one.by)), ends };
+    checkpoints.push({ by, seq });
+    return {
+      checkpoints: checkpoints.filter((one) => voters.has(one.by) || core.isBound(one.by)),
+      ends,
+    };
   }
 
   /**
@@ -188,11 +192,11 @@ export class HistoryLoader {
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
-  async #adopt(received: ReceivedOffer, { claims, ends }: Verified): Promise<void> {
+  async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
     const { core, isClosed, state } = this.#deps;
     for (let before = -1; before < this.#commit;) {
       before = this.#commit;
-      const trusted = claims.findLast(({ by }) => this.#trusts(by, received.from));
+      const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       state.changed();
       await state.save();

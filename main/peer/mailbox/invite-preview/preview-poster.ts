@@ -51,7 +51,7 @@ export class InvitePreviewPoster {
     this.#deps = deps;
   }
 
-  /** Reading the pins' texts scans the log, so an edit of one waits for the next check or flush. */
+  /** Reading the pins' texts scans the log, so an edited pin reaches the preview only at the next check or flush. */
   wake(): void {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);

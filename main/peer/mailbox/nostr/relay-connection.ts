@@ -61,7 +61,7 @@ export class RelayConnection {
     return this.#state === 'ok' ? this.#session : null;
   }
 
-  /** Whether a post should count on this relay, now or when it has a token. */
+  /** Whether this relay can be expected to take a post, which may still have to wait for the rate limiter. */
   get isUsable(): boolean {
     return (this.#state === 'ok' || this.#state === 'connecting') && !this.limiter.isBackingOff;
   }

@@ -9,7 +9,7 @@ import type { OutgoingItem } from '../../network/nostr-relays.ts';
 import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
 
-/** How long an offer waits for the rate limit, and then for its answer, milliseconds. */
+/** How long an offer waits for the rate limit, and then for its answer. */
 const POST_MS = 30_000;
 const ANSWER_MS = 15_000;
 /** An offer is sealed for at most this many computers. */

@@ -18,7 +18,7 @@ import type {
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 
-/** An offer whose time differs more from this computer's is stale, milliseconds. */
+/** An offer whose time differs more from this computer's is stale. */
 const FRESH_MS = 60_000;
 /** Each computer waits this much longer than the one before it. */
 const TURN_MS = 3_000;

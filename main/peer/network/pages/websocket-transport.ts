@@ -9,9 +9,9 @@ import { securePipe } from '../noise/secure-pipe.ts';
 import type { Channel, DialFailure, Transport } from '../transport.ts';
 import { type BinaryWebSocket, webSocketPipe } from './websocket-pipe.ts';
 
-/** Timeout for opening a WebSocket, milliseconds: TCP, perhaps TLS, and the upgrade, on a phone whose Wi-Fi wakes up. */
+/** Timeout for opening a WebSocket: TCP, perhaps TLS, and the upgrade, on a phone whose Wi-Fi wakes up. */
 const OPEN_MS = 4_000;
-/** How often the wall clock is read to notice a suspension, milliseconds. */
+/** How often the wall clock is read to notice a suspension. */
 const SUSPENSION_POLL_MS = 250;
 
 export class WebSocketTransport implements Transport {

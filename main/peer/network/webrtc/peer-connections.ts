@@ -5,11 +5,11 @@
  */
 import type { MessagePipe, PipeListener } from '../noise/message-pipe.ts';
 
-/** How long the host gathers ICE candidates before it reports the session description with those that it has, milliseconds. */
+/** How long the host gathers ICE candidates before it reports the session description with those that it has. */
 export const GATHERING_MS = 2_000;
 /** The WebRTC host closes a connection with more unsent bytes than this. `NoiseStream`'s flow control throttles a sender much earlier. */
 export const UNSENT_BYTES_MAX = 1024 * 1024;
-/** How long a host lets a closing data channel deliver what was sent, milliseconds. */
+/** How long a host lets a closing data channel deliver what was sent. */
 export const FLUSH_MS = 2_000;
 /** Both ends create the channel, so that it opens without another round trip. */
 export const DATA_CHANNEL = { negotiated: true, id: 0 } as const;

@@ -9,7 +9,7 @@ import { OfferBackoff } from './offer-backoff.ts';
 import type { PeerConnection, PeerConnections, WebRtcOptions } from './peer-connections.ts';
 import type { IncomingOffer, Signalling } from './signalling.ts';
 
-/** The time for the answer to arrive, and for ICE, DTLS and SCTP, milliseconds. */
+/** The time for the answer to arrive, and for ICE, DTLS and SCTP. */
 const OPEN_MS = 15_000;
 /** The most connections whose offer has been answered but whose data channel is not open yet. */
 const OPENING_MAX = 8;

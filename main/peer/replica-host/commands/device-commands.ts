@@ -32,7 +32,7 @@ import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts
 import { badCommandAsync, CLOSED_BEFORE_STORED } from './command-errors.ts';
 import type { Outbox } from './outbox.ts';
 
-/** The default lifetime of a device link, milliseconds. */
+/** The default lifetime of a device link. */
 export const DEVICE_LINK_MS = 10 * 60_000;
 
 export interface DeviceCommandsDeps {

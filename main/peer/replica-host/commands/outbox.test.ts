@@ -22,7 +22,7 @@ beforeEach(() => {
     submit: ({ id }) => told.push(`submit ${id}`),
     onAccepted: ({ author, id, provisionalSeq }, correlationId) =>
       told.push(`accepted ${id} of ${author}, ${provisionalSeq}, for ${String(correlationId)}`),
-    onRefused: ({ code }, correlationId) =>
+    onRejected: ({ code }, correlationId) =>
       told.push(`refused ${code} for ${String(correlationId)}`),
   });
 });
@@ -80,7 +80,7 @@ test('each caller gets its own correlation id back once, and no event for other 
   store('of an earlier process');
   store('a');
   store('a');
-  own.refuse('a', closing);
+  own.reject('a', closing);
   expect(told).toEqual([`accepted a of ${keyOf(7)}, null, for a`]);
   expect(own.unacceptedCount).toBe(0);
 });
@@ -95,7 +95,7 @@ describe('a caller that awaits the outcome', () => {
     ],
     [
       'is told that it is given up, and nobody else is',
-      () => own.refuse('a', closing),
+      () => own.reject('a', closing),
       err(closing),
       [],
     ],
@@ -118,13 +118,13 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
     onAccepted: () => told.push('accepted'),
-    onRefused: ({ code }, correlationId) =>
+    onRejected: ({ code }, correlationId) =>
       told.push(`refused ${code} for ${String(correlationId)}`),
   });
   joiner.enqueue(record('b'), { correlationId: 'b', settle: null });
   told.length = 0;
-  own.refuseQueued(closing);
-  joiner.refuseQueued(closing);
+  own.rejectQueued(closing);
+  joiner.rejectQueued(closing);
   joiner.open(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);
@@ -140,7 +140,7 @@ test.each([
   told.length = 0;
   const drained = own.drained();
   expect(await isOver(drained)).toBe(false);
-  own.refuseAll(closing);
+  own.rejectAll(closing);
   expect(told).toEqual(['refused NOT_READY for a', 'refused NOT_READY for b']);
   expect(await isOver(drained)).toBe(true);
   open();
@@ -161,7 +161,7 @@ test('drained() resolves when the last message is durable, or at once if there i
 test('the outbox is drained when its last request is refused', async () => {
   add('a');
   const drained = own.drained().then(() => 'drained');
-  own.refuseQueued(closing);
+  own.rejectQueued(closing);
   expect(await Promise.race([drained, new Promise((resolve) => void setImmediate(resolve))])).toBe(
     'drained',
   );

@@ -35,7 +35,7 @@ export interface OutboxHandlers {
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly onAccepted: (message: PendingMessage, correlationId: unknown) => void;
-  readonly onRefused: (error: PeerError, correlationId: unknown) => void;
+  readonly onRejected: (error: PeerError, correlationId: unknown) => void;
 }
 
 export class Outbox {
@@ -66,7 +66,7 @@ export class Outbox {
     request: SendRequest,
   ): void {
     if (this.#handlers.isEnding()) {
-      this.#refuse(request, CLOSED_BEFORE_STORED);
+      this.#reject(request, CLOSED_BEFORE_STORED);
       return;
     }
     const now = wallNow();
@@ -84,7 +84,7 @@ export class Outbox {
 
   /**
    * Like {@link send}, for a record that the peer writes by itself: no `accepted` event, and wall-clock time. Resolves
-   * with false if it was refused.
+   * with false if it was rejected.
    */
   trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
@@ -96,7 +96,7 @@ export class Outbox {
     });
   }
 
-  /** Queues records before all others. Resolves once they are durable or refused. */
+  /** Queues records before all others. Resolves once they are durable or rejected. */
   sendFirst(records: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
     const later = this.#queue.splice(0);
     const sent = records.map(
@@ -138,7 +138,7 @@ export class Outbox {
     this.#notifyIfDrained();
   }
 
-  /** Resolves once every request is durable or refused. */
+  /** Resolves once every request is durable or rejected. */
   async drained(): Promise<void> {
     if (this.unacceptedCount === 0) return;
     await new Promise<void>((resolve) => {
@@ -151,26 +151,26 @@ export class Outbox {
     for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 
-  /** Refuses the requests that are not submitted yet. */
-  refuseQueued(error: PeerError): void {
-    for (const { request } of this.#queue.splice(0)) this.#refuse(request, error);
+  /** Rejects the requests that are not submitted yet. */
+  rejectQueued(error: PeerError): void {
+    for (const { request } of this.#queue.splice(0)) this.#reject(request, error);
   }
 
-  /** Refuses every open request. */
-  refuseAll(error: PeerError): void {
-    this.refuseQueued(error);
-    for (const id of this.#submitted.keys()) this.refuse(id, error);
+  /** Rejects every open request. */
+  rejectAll(error: PeerError): void {
+    this.rejectQueued(error);
+    for (const id of this.#submitted.keys()) this.reject(id, error);
   }
 
-  /** Refuses one submitted message, unless it is accepted already. */
-  refuse(id: MessageId, error: PeerError): void {
+  /** Rejects one submitted message, unless it is accepted already. */
+  reject(id: MessageId, error: PeerError): void {
     const request = this.#submitted.get(id);
     this.#submitted.delete(id);
-    if (request !== undefined) this.#refuse(request, error);
+    if (request !== undefined) this.#reject(request, error);
   }
 
-  #refuse(request: SendRequest, error: PeerError): void {
-    if (request.settle === null) this.#handlers.onRefused(error, request.correlationId);
+  #reject(request: SendRequest, error: PeerError): void {
+    if (request.settle === null) this.#handlers.onRejected(error, request.correlationId);
     else request.settle(err(error));
     this.#notifyIfDrained();
   }

@@ -7,7 +7,7 @@ import { type Identity, identityFromPrivateKey } from '../../keys/identity.ts';
 import type { Ticket } from '../../keys/invite.ts';
 import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';
 
-/** The lifetime of a join code, milliseconds. */
+/** The lifetime of a join code. */
 const JOIN_CODE_MS = 10 * 60_000;
 
 /** A join code made by this peer, and the invite derived from it. */

@@ -8,7 +8,7 @@ import type { Lifecycle } from './lifecycle.ts';
 import type { PeerNetwork } from './network.ts';
 import type { StatusReporter } from './status-reporter.ts';
 
-/** How often joining peers are checked for having become voters, milliseconds. There may be many. */
+/** How often joining peers are checked for having become voters. There may be many. */
 const RECOUNT_MS = 5_000;
 
 export interface ClockMonitorDeps {

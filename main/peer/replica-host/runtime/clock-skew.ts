@@ -5,9 +5,9 @@
 import type { PeerError, PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 
-/** Smaller skew is not reported, milliseconds. */
+/** Smaller skew is not reported. */
 const SKEW_MIN_MS = 5 * 60_000;
-/** Two clocks that differ by less than this agree, milliseconds. */
+/** Two clocks that differ by less than this agree. */
 const AGREE_MS = 60_000;
 
 /** A member's clock that is ahead of this computer's. */

@@ -26,7 +26,7 @@ import type { StatusReporter } from './status-reporter.ts';
 /** The most members that one run probes; each address takes a few seconds. */
 const PROBED_MAX = 12;
 
-/** How long to wait for the result of a dial-back, milliseconds; longer than one probe. */
+/** How long to wait for the result of a dial-back; longer than one probe. */
 const DIAL_BACK_TIMEOUT_MS = 7_000;
 
 /**

@@ -46,7 +46,7 @@ const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
  */
 const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
-/** An {@link UNSURE} refusal becomes fatal once every member that answers has refused this peer for this long, milliseconds. */
+/** An {@link UNSURE} refusal becomes fatal once every member that answers has refused this peer for this long. */
 const UNANIMOUS_MS = 60_000;
 
 const OLD_COPY: PeerError = {

@@ -3,14 +3,14 @@ import { Smartphone } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isSiteLink } from '../../text/invite-link.ts';
-import { WelcomeOffer } from './trust-line.tsx';
+import { DescriptionOffer } from './trust-line.tsx';
 
-export function GuestPreparation({ link }: { readonly link: string }) {
+export function OfflineJoinOptions({ link }: { readonly link: string }) {
   return (
     <div className="invite-hosts">
       <p>{t.mailbox.invite.anyTime}</p>
       <div className="invite-others">
-        <WelcomeOffer link={link} />
+        <DescriptionOffer link={link} />
         {isSiteLink(link) && <AddPhoneButton />}
       </div>
     </div>

@@ -155,18 +155,18 @@ export class OutboundConnections {
     return this.#owner.links.get(id)?.connection.isRelayed === false;
   }
 
-  async #dial(call: DialAttempt): Promise<void> {
+  async #dial(attempt: DialAttempt): Promise<void> {
     const { transport, isClosing, links } = this.#owner;
     if (isClosing()) return;
     const linked = [...links.values()].flatMap(({ peer }) => parseAddressList(peer.address));
-    const channel = await transport.dial(call.address, linked);
-    if (channel.ok) this.#startHandshake(channel.value, call);
-    else if (!isClosing()) this.#unreached(call, channel.error);
+    const channel = await transport.dial(attempt.address, linked);
+    if (channel.ok) this.#startHandshake(channel.value, attempt);
+    else if (!isClosing()) this.#unreached(attempt, channel.error);
   }
 
-  #startHandshake(channel: Channel, call: DialAttempt): void {
+  #startHandshake(channel: Channel, attempt: DialAttempt): void {
     const connection = this.#owner.connect(channel);
-    if (connection !== null) this.#attempts.set(connection, call);
+    if (connection !== null) this.#attempts.set(connection, attempt);
   }
 
   /** Asks connected members to relay to a peer that answers at none of its addresses. */
@@ -229,24 +229,24 @@ export class OutboundConnections {
 
   /** Records the id in the other side's HELLO; null if this peer has dialled itself. */
   onHello(id: PeerId | null, connection: Connection): void {
-    const call = this.#attempts.get(connection);
-    if (call?.target) this.#dialler.learned(call.target, id, call.address);
+    const attempt = this.#attempts.get(connection);
+    if (attempt?.target) this.#dialler.learned(attempt.target, id, attempt.address);
   }
 
   /** The connection's handshake is complete. */
   linked(id: PeerId, connection: Connection): void {
     this.#liveness.decide(id, false);
-    const call = this.#attempts.get(connection);
-    if (call !== undefined) this.#joinFailures.delete(formatAddress(call.address));
+    const attempt = this.#attempts.get(connection);
+    if (attempt !== undefined) this.#joinFailures.delete(formatAddress(attempt.address));
     // While the connection is relayed, dialling continues in search of a direct one.
-    if (!connection.isRelayed) this.#dialler.linked(id, call?.target ?? null);
+    if (!connection.isRelayed) this.#dialler.linked(id, attempt?.target ?? null);
   }
 
   /** A connection has closed during its handshake. */
   failed(connection: Connection, ending: ConnectionEnd): void {
-    const call = this.#attempts.get(connection);
-    if (call === undefined || ending.stage === 'up') return;
-    const { address, redial, target } = call;
+    const attempt = this.#attempts.get(connection);
+    if (attempt === undefined || ending.stage === 'up') return;
+    const { address, redial, target } = attempt;
     if (redial !== null) this.#liveness.redialled(redial, redialOutcomeOf(ending));
     if (target === null) return;
     const joinFailure = target.seed ? joinFailureOf(ending, this.#owner.isJoining()) : null;
