@@ -44,6 +44,8 @@ export class Scenarios {
   /** Per peer: the commit index, and the sequence number of the last message in its log. */
   readonly #finals = new Map<PeerId, Seq>();
   readonly #messages = new Map<PeerId, Seq>();
+  /** Per peer: the sequence number of the newest voter set in its log. */
+  readonly #voterSets = new Map<PeerId, Seq>();
   /** Provisional leaders that have given a message a provisional position. */
   readonly #placed = new Set<PeerId>();
   /** Null until the seat race scenario runs. */
@@ -71,6 +73,8 @@ export class Scenarios {
       case 'logs': {
         const message = fact.cells.findLast(({ content }) => content.kind === 'message');
         if (message !== undefined) this.#messages.set(id, message.seq);
+        const voters = fact.cells.findLast(({ content }) => content.kind === 'voters');
+        if (voters !== undefined) this.#voterSets.set(id, voters.seq);
         break;
       }
       default:
@@ -239,13 +243,15 @@ export class Scenarios {
     else act({ kind: 'say', peer: driver, text: t.sight.said.hasSeat(first, next) });
   }
 
-  /** Whether all peers are running and follow the one with the highest id. */
+  /** Whether all peers are running, have a final vote, and follow the one with the highest id. */
   #isHealthy(): boolean {
     const { isUp, members } = this.#host;
     const highest = this.#highest();
     return members().every((id) => {
       const status = this.#statuses.get(id);
-      return isUp(id) && status?.established === true && status.leader === highest;
+      if (!isUp(id) || status?.established !== true || status.leader !== highest) return false;
+      const isFinal = (this.#finals.get(id) ?? 0) >= (this.#voterSets.get(id) ?? 0);
+      return isFinal && status.voters.length === members().length;
     });
   }
 
