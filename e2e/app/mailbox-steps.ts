@@ -52,7 +52,7 @@ export async function foundWithMailbox(world: MailWorld) {
 export async function requestByMail(world: MailWorld, name: string, link: string): Promise<void> {
   const app = await world.open(name);
   await app.joinByLink(link);
-  await app.page.getByText(like(t.mailbox.joining.next(ANY, false))).waitFor();
+  await app.page.getByText(like(t.mailbox.joining.next(ANY))).waitFor();
   await app.saveScreenshots('mailbox-joining');
   await closeUnasked(app);
 }

@@ -22,7 +22,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const serverKeys = await mockPushManager(page, service);
   await page.goto(url);
   await phone.accept('Mia');
-  await page.getByText(t.mailbox.joining.next('Ada', false)).waitFor();
+  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
@@ -143,7 +143,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
   await phone.accept('Mia');
-  await page.getByText(t.mailbox.joining.next('Ada', false)).waitFor();
+  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
   await phone.say('Hello');
   await page.getByText(t.delivery.sent, { exact: true }).waitFor();
   const back = await restart();

@@ -202,7 +202,7 @@ test('a phone that joins by mail gets a history that no welcome could hold', PAT
   const phone = await Phone.open(launcher, url);
   const { conversation, page } = phone.app;
   await phone.accept('Ben');
-  await page.getByText(t.mailbox.joining.next('Ada', false)).waitFor();
+  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
   const home = page.url();
   await page.goto('about:blank');
   const back = await restart();

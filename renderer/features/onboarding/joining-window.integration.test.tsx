@@ -29,7 +29,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     const scene = sceneOf('joining-by-mail');
     const fake = createFakeBridge({ ...scene, app: { ...scene.app!, capabilities } });
     renderApp(fake);
-    await screen.findByText(t.mailbox.joining.next('Ben', false));
+    await screen.findByText(t.mailbox.joining.next('Ben'));
     const main = screen.getByRole('main');
     expect(within(main).queryAllByRole('heading')).toEqual([]);
     expect(main.textContent).toMatch(/Two days.*The boat.*Hello everybody.*You are in as soon/);

@@ -115,10 +115,9 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const { next, posting } = t.mailbox.joining;
-  const hasOthers = phase.invited?.people !== undefined;
   return (
     <p className="joining-step" role="status">
-      {phase.mail === 'posted' ? next(inviterIn(phase), hasOthers) : posting}
+      {phase.mail === 'posted' ? next(inviterIn(phase)) : posting}
     </p>
   );
 }

@@ -4,9 +4,8 @@ import { grammarOf } from '../grammar.ts';
 
 const { and, count, or, plural } = grammarOf('de');
 
-function admitter(by: string, hasOthers: boolean): string {
-  if (by === '') return 'ein Mitglied';
-  return hasOthers ? `${by} oder ein anderes Mitglied` : by;
+function admitter(by: string): string {
+  return by === '' ? 'ein Mitglied' : `${by} oder ein anderes Mitglied`;
 }
 
 export const mailbox = {
@@ -118,8 +117,8 @@ export const mailbox = {
     },
     joining: {
       posting: 'Einen Moment.',
-      next: (by: string, hasOthers: boolean) =>
-        `Du bist dabei, sobald ${admitter(by, hasOthers)} Lockstep öffnet, auch wenn du dann offline bist.`,
+      next: (by: string) =>
+        `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,
       comeBack: 'Öffne Lockstep in den nächsten Tagen wieder.',
       tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
       toSend: (group: string) =>

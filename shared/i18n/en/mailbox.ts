@@ -4,9 +4,8 @@ import { grammarOf } from '../grammar.ts';
 const { and, count, or, plural } = grammarOf('en-GB');
 
 /** Who can let a joining user in. */
-function admitter(by: string, hasOthers: boolean): string {
-  if (by === '') return 'a member';
-  return hasOthers ? `${by} or another member` : by;
+function admitter(by: string): string {
+  return by === '' ? 'a member' : `${by} or another member`;
 }
 
 export const mailbox = {
@@ -119,8 +118,8 @@ export const mailbox = {
     },
     joining: {
       posting: 'One moment.',
-      next: (by: string, hasOthers: boolean) =>
-        `You are in as soon as ${admitter(by, hasOthers)} opens Lockstep, even if you are offline then.`,
+      next: (by: string) =>
+        `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
       comeBack: 'Open Lockstep again in the next days.',
       tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
       toSend: (group: string) =>
