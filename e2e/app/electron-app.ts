@@ -193,7 +193,8 @@ export class AppLauncher {
       const log = join(app.data, 'logs', 'lockstep.log');
       // A bare browser has no log.
       if (existsSync(log)) copyFileSync(log, `${path}.log`);
-      if (app.isUp()) await app.page.screenshot({ path: `${path}.png` });
+      // A broken window may give no screenshot, and must still be closed afterwards.
+      if (app.isUp()) await app.page.screenshot({ path: `${path}.png` }).catch(console.log);
     }
   }
 }
