@@ -58,7 +58,8 @@ export class LabNetwork {
     this.#ports.set(id, port);
     for (const link of this.#links) {
       if (link.to !== id || link.proxy !== null) continue;
-      link.proxy = await ChaosProxy.open(() => this.#placeOf(id), link.port);
+      // Another program may have taken the port meanwhile. The pair still connects, since the returning peer dials too.
+      link.proxy = await ChaosProxy.open(() => this.#placeOf(id), link.port).catch(() => null);
       this.#treat(link);
     }
   }
