@@ -63,7 +63,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
   }
 }
 
-/** Checks a copied database and its whole hash chain, and marks it as stale (S12). Returns why its source was stale already. */
+/** Checks a copied database and its whole hash chain, and marks it as stale (S12). Returns the source's own staleness, if any. */
 export function markAsBackup(folder: string): Result<Staleness | null, PeerError> {
   const opened = LogDatabase.open(folder);
   if (!opened.ok) return opened;

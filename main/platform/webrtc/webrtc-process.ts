@@ -38,7 +38,7 @@ function close(id: number, flush = false): void {
   setTimeout(() => ending?.connection?.close(), flush ? FLUSH_MS : 0);
 }
 
-/** Only tests make offers here. */
+/** Answers `offer`. With null it makes an offer, which only tests do. */
 async function create(id: number, offer: string | null): Promise<void> {
   const deadline = performance.now() + GATHERING_MS;
   open.set(id, {});

@@ -26,7 +26,7 @@ export function summarisePick(
   return { words: isSoFar ? t.lists.soFar(words) : words, isSoFar };
 }
 
-/** Whether an earlier pick can take something from a later one: a seat, or a place in a queue. */
+/** Whether the order of picks matters: the option has limited seats, or the list is a queue. */
 export function dependsOnOrder({ style }: List, { seats }: ListOption): boolean {
   return seats > 0 || style === 'queue';
 }

@@ -1,4 +1,4 @@
-/** Resends this device's messages from a direct chat that nobody else has joined in the chat that replaces it. */
+/** When a direct chat is replaced before the other person has joined it, resends this device's messages in the new one. */
 import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';

@@ -12,7 +12,7 @@ const FETCHES_MAX = 2;
 /** A subscriber's progress in one session. */
 interface Reading {
   readonly subscriber: Subscriber;
-  /** The subscriber's version up to which its keys' backlogs are queued. */
+  /** The subscriber's version when backlog fetches were last queued. */
   version: number;
   backlogs: number;
   askedAt: number;

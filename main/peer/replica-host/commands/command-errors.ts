@@ -1,8 +1,8 @@
-/** The errors with which commands are refused. */
+/** The errors with which commands are rejected. */
 import type { PeerError, Rejection, SendOutcome } from '../../../../shared/model.ts';
 import { err, type Result } from '../../../../shared/result.ts';
 
-/** The refusal for a request that arrives while the peer is closing. */
+/** The rejection for a request that arrives while the peer is closing. */
 export const CLOSED_BEFORE_STORED: PeerError = {
   code: 'NOT_READY',
   message: 'This peer closed before the message was stored. It was not sent.',

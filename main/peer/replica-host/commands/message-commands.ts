@@ -94,7 +94,7 @@ const IS_DELETED = { reason: 'message-deleted', message: 'that message is delete
 
 type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
-/** Commands resolve when their record is durable or refused. The `accepted` event echoes the `correlationId`. */
+/** Commands resolve when their record is durable or rejected. The `accepted` event echoes the `correlationId`. */
 export class MessageCommands implements MessageHandlers {
   readonly #deps: MessageCommandsDeps;
 
@@ -132,7 +132,7 @@ export class MessageCommands implements MessageHandlers {
     return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
   }
 
-  /** Enqueues the next message's topic assignment, unless that message is refused. */
+  /** Enqueues the next message's topic assignment, unless that message is rejected. */
   #enqueueTopicAssignmentFor(checked: EncodeResult, topic: MessageContext['topic']): EncodeResult {
     const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
     return assigned.ok ? checked : assigned;
@@ -183,7 +183,7 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /**
-   * Edits one of the user's messages. A deleted message is refused, since no
+   * Edits one of the user's messages. A deleted message is rejected, since no
    * deletion would ever erase the new text.
    */
   async editMessage(
@@ -210,7 +210,7 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /**
-   * Attaches a link preview to one of the user's messages. Refused without a
+   * Attaches a link preview to one of the user's messages. Rejected without a
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
   async addLinkPreview(added: AddedLinkPreview, correlationId?: unknown): Promise<SendOutcome> {
@@ -283,7 +283,7 @@ export class MessageCommands implements MessageHandlers {
   }
 }
 
-/** Refuses a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
+/** Rejects a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
 function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
   const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
   return isTooLong

@@ -21,7 +21,7 @@ import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 export interface SendRequest {
   /** Returned with the answer. */
   readonly correlationId: unknown;
-  /** Receives the outcome. If null, a refusal is emitted as an error event instead. */
+  /** Receives the outcome. If null, a rejection is emitted as an error event instead. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
   readonly isAutomatic?: true;
@@ -75,7 +75,7 @@ export class Outbox {
     this.#handlers.onQueued();
   }
 
-  /** Queues a record. Resolves once it is durable, or with the refusal. */
+  /** Queues a record. Resolves once it is durable, or with the rejection. */
   send(type: number, content: Uint8Array, correlationId?: unknown): Promise<SendOutcome> {
     return new Promise((settle) => {
       this.enqueue({ type, content }, { correlationId, settle });
