@@ -14,7 +14,6 @@ import { finalTexts, groupOnSite, shownTexts, WEBRTC_ARGS } from './browser-peer
 import { launcher } from './launcher-per-test.ts';
 import { openMailWorld } from './mailbox-steps.ts';
 import { hasInterface, Phone, scanCode } from './phone.ts';
-import { ANY, like } from './text-patterns.ts';
 
 const { betterPlace } = english;
 
@@ -162,7 +161,7 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.say('from the tab');
 
   const icon = await addIcon(tab, chat);
-  await icon.app.page.getByText(like(t.mailbox.joining.next(ANY))).waitFor();
+  await icon.app.page.getByText(t.mailbox.joining.next('')).waitFor();
   await icon.app.page.goto('about:blank');
   await page.goto(chat);
   await expect
