@@ -19,6 +19,7 @@ import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
 import { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import { Greetings } from '../replica-host/commands/greetings.ts';
 import { ListCommands } from '../replica-host/commands/list-commands.ts';
+import { ListDirectory } from '../replica-host/commands/list-directory.ts';
 import { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
@@ -211,11 +212,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     },
   });
   const directory: InfoDirectory = new InfoDirectory({ files, group, members });
+  const listDirectory = new ListDirectory({ group, history, status });
 
   // The user's commands
   const additions = new OwnAdditions({ group, history, outbox, status });
   const deviceDeletions = new DeviceDeletions({ detached, files, group, history, store });
-  const lists = new ListCommands({ additions, group, history, outbox, status });
+  const lists = new ListCommands({ additions, group, history, listDirectory, outbox });
   const greetings = new Greetings({ early: options.early, identity, outbox });
   const topics = new TopicCommands({ group, history, members, outbox });
   const notes = new Notes({ core, detached, history, identity, lifecycle, log, outbox });
@@ -235,7 +237,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     history,
     lifecycle,
-    lists,
+    listDirectory,
     outbox,
     reduced: new ReducedPictures({
       additions,
@@ -336,7 +338,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     group,
     history,
     lifecycle,
-    lists,
+    listDirectory,
     members,
     notes,
     onFinal,

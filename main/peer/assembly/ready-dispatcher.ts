@@ -6,7 +6,7 @@ import type { FileSharing } from '../files/file-sharing.ts';
 import type { InfoDirectory } from '../group-info/info-directory.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
-import type { ListCommands } from '../replica-host/commands/list-commands.ts';
+import type { ListDirectory } from '../replica-host/commands/list-directory.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
 import { type History, uncommittedOnDisk } from '../replica-host/history.ts';
@@ -35,7 +35,7 @@ export interface ReadyDispatcherDeps {
   readonly group: GroupState;
   readonly history: History;
   readonly lifecycle: Lifecycle;
-  readonly lists: ListCommands;
+  readonly listDirectory: ListDirectory;
   readonly members: Members;
   readonly notes: Pick<Notes, 'apply'>;
   readonly outbox: Outbox;
@@ -104,12 +104,12 @@ export class ReadyDispatcher {
 
   /** Passes a message to each feature, after the roster has applied it. `entry` is null unless the message is final. */
   #applyMessage(message: Message, entry: Entry | null, source: Source): void {
-    const { deviceDeletions, directory, files, group, lists, notes, outbox, status } = this.#deps;
+    const { deviceDeletions, directory, files, group, notes, outbox, status } = this.#deps;
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
     const hasInfoChanged = directory.apply(message, entry);
-    lists.apply(message, entry);
+    this.#deps.listDirectory.apply(message, entry);
     if (source === 'replay') {
       // File sharing replays its own records after the start, and notes are read on demand.
       deviceDeletions.retain(message);

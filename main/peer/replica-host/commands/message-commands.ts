@@ -54,7 +54,8 @@ import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { IS_CLOSED, type ListCommands } from './list-commands.ts';
+import { IS_CLOSED } from './list-commands.ts';
+import type { ListDirectory } from './list-directory.ts';
 import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';
 import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
@@ -67,7 +68,7 @@ export interface MessageCommandsDeps {
   readonly group: GroupState;
   readonly history: History;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
-  readonly lists: ListCommands;
+  readonly listDirectory: ListDirectory;
   readonly outbox: Outbox;
   readonly reduced: Pick<ReducedPictures, 'offer'>;
   readonly status: StatusReporter;
@@ -194,7 +195,7 @@ export class MessageCommands implements MessageHandlers {
     if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([
       this.#deps.history.isErased(message),
-      this.#deps.lists.outlineOf(message),
+      this.#deps.listDirectory.outlineOf(message),
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
