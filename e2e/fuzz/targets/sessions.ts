@@ -29,7 +29,7 @@ import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/gr
 import type { Credentials } from '../../../main/peer/network/connection/credentials.ts';
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
 import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts';
-import { relayFrame, Relay } from '../../../main/peer/network/relay.ts';
+import { relayFrame, CircuitRelay } from '../../../main/peer/network/circuit-relay.ts';
 import { encodePresence } from '../../../shared/protocol/presence.ts';
 import type { Random } from '../../../shared/random.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
@@ -174,7 +174,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
   let isSigned = false;
   const told: unknown[] = [];
   const endings: ConnectionEnd[] = [];
-  const passing = new Relay({
+  const passing = new CircuitRelay({
     enter: () => ({ release: () => undefined }),
     accepted: () => assertInvariant(false, 'a stream counts before its keys are agreed on'),
     send: () => undefined,
@@ -214,7 +214,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
         told.push(presence);
         assertInvariant(isSigned, 'a presence counts before the proof');
       },
-      pass: (_connection, payload) => {
+      relaySegment: (_connection, payload) => {
         told.push(Buffer.from(payload));
         assertInvariant(isSigned, 'a part of a stream counts before the proof');
         return passing.receive(2, payload);
@@ -228,7 +228,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
   // A connection yields to the event loop after reading a lot.
   do await nextTurn();
   while (stream.readableLength > 0 && !stream.destroyed);
-  passing.lost(2);
+  passing.onDisconnected(2);
   connection.destroy('the session is over');
   await nextTurn();
   assertInvariant(endings.length === 1, `the connection has ended ${endings.length} times`);

@@ -52,7 +52,7 @@ import {
 } from './limits.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
 import type { AuthenticatedPeer, Connections, ConnectionsOptions, Refusal } from './connections.ts';
-import { Relay } from './relay.ts';
+import { CircuitRelay } from './circuit-relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
 
@@ -81,7 +81,7 @@ class ConnectionManager implements Connections {
   readonly #transport: Transport;
   readonly #versions: Versions;
   readonly #outbound: OutboundConnections;
-  readonly #relay: Relay;
+  readonly #relay: CircuitRelay;
   readonly #limiter = new ConnectionLimiter(() => performance.now());
   readonly #startedAt = performance.now();
   readonly #connections = new Set<Connection>();
@@ -107,7 +107,7 @@ class ConnectionManager implements Connections {
     this.#transport = transport;
     this.#versions = versions;
     this.#group = options.group;
-    this.#relay = new Relay({
+    this.#relay = new CircuitRelay({
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, slot) => this.#accept(channel, slot),
       send: (to, frame) => this.#established.get(to)?.connection.send(frame),
@@ -141,7 +141,8 @@ class ConnectionManager implements Connections {
       presence: ({ hello }, presence) => {
         if (hello !== null) options.handlers.presence(hello.key, presence);
       },
-      pass: ({ hello }, payload) => hello !== null && this.#relay.receive(hello.id, payload),
+      relaySegment: ({ hello }, payload) =>
+        hello !== null && this.#relay.receive(hello.id, payload),
       feature: ({ hello }, feature, content) => {
         const handler = options.frames.get(feature);
         return hello === null || handler === undefined || handler(hello.id, content, hello.key);
@@ -297,8 +298,8 @@ class ConnectionManager implements Connections {
     this.#detachFromPages?.();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
-    await this.#endAll(({ isRelayed: isPassed }) => isPassed);
-    for (const id of this.#established.keys()) this.#relay.lost(id);
+    await this.#endAll(({ isRelayed }) => isRelayed);
+    for (const id of this.#established.keys()) this.#relay.onDisconnected(id);
     await Promise.all([transport, this.#endAll(() => true)]);
   }
 
@@ -562,7 +563,7 @@ class ConnectionManager implements Connections {
 
   #replace(link: EstablishedConnection, why: string): void {
     this.#established.delete(link.peer.id);
-    this.#relay.lost(link.peer.id);
+    this.#relay.onDisconnected(link.peer.id);
     link.connection.destroy(why);
     this.#options.log.info('link-replaced', { peer: link.peer.id, why });
     this.#options.handlers.disconnected(link.peer.id, false);
@@ -600,7 +601,7 @@ class ConnectionManager implements Connections {
   #lost(link: EstablishedConnection, ending: ConnectionEnd): void {
     const { id } = link.peer;
     this.#established.delete(id);
-    this.#relay.lost(id);
+    this.#relay.onDisconnected(id);
     this.#options.log.info('link-down', { peer: id, why: ending.why });
     this.#outbound.lost(link, ending);
   }

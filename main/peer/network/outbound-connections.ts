@@ -20,7 +20,7 @@ import type { Transport, Channel, DialFailure, Listening } from './transport.ts'
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import type { ConnectionsOptions, RefusalCode } from './connections.ts';
-import type { Relay } from './relay.ts';
+import type { CircuitRelay } from './circuit-relay.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
 
 /** Refusals that occur in a healthy group, and are no errors. */
@@ -41,7 +41,7 @@ export interface EstablishedConnection {
 interface OutboundOwner {
   readonly options: ConnectionsOptions;
   readonly transport: Transport;
-  readonly relay: Relay;
+  readonly relay: CircuitRelay;
   readonly links: ReadonlyMap<PeerId, EstablishedConnection>;
   /** Starts the handshake on a channel; null during shutdown. */
   readonly connect: (channel: Channel) => Connection | null;

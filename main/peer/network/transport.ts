@@ -19,7 +19,7 @@ export type Route =
   | { readonly kind: 'internet' }
   /** Through the DHT relay with this key. */
   | { readonly kind: 'relayed'; readonly key: string }
-  /** Through this member, which is connected to both ends (relay.ts). */
+  /** Through this member, which is connected to both ends (circuit-relay.ts). */
   | { readonly kind: 'passed'; readonly by: PeerId };
 
 /** An encrypted byte stream to an endpoint that is not authenticated yet. */

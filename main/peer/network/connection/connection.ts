@@ -106,7 +106,7 @@ export interface ConnectionOwner {
   readonly message: (connection: Connection, message: ProtocolMessage) => void;
   readonly presence: (connection: Connection, presence: Presence) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
-  readonly pass: (connection: Connection, payload: Uint8Array) => boolean;
+  readonly relaySegment: (connection: Connection, payload: Uint8Array) => boolean;
   /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
   readonly feature: (connection: Connection, feature: number, content: Uint8Array) => boolean;
   /** Accounts for traffic. Returns how long to pause reading, milliseconds. */
@@ -410,7 +410,7 @@ export class Connection {
     if (kind === FRAME.ping) {
       this.#write(PONG_FRAME);
     } else if (kind === FRAME.pass || kind === FRAME.passed) {
-      if (!this.#owner.pass(this, payload))
+      if (!this.#owner.relaySegment(this, payload))
         this.refuse(badFrame('a relay frame for an unknown stream'));
     } else if (kind === FRAME.feature) {
       const feature = payload[1] ?? 0;

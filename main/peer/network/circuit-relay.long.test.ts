@@ -9,7 +9,7 @@ import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
 import { createConnections } from './connection-manager.ts';
 import { fullMessage, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
-import { relayFrame, Relay, type RelayOwner } from './relay.ts';
+import { relayFrame, CircuitRelay, type CircuitRelayOwner } from './circuit-relay.ts';
 
 const group = createGroup(founder.publicKey);
 const opened: TestPeer[] = [];
@@ -135,7 +135,7 @@ test.each([
 
 test('the first relay to try varies, since one may answer and then forward nothing', async () => {
   const first = new Set<PeerId | undefined>();
-  vi.spyOn(Relay.prototype, 'dial').mockImplementation((to, members) => {
+  vi.spyOn(CircuitRelay.prototype, 'dial').mockImplementation((to, members) => {
     const [asked] = members;
     if (to === 3) first.add(asked);
     return Promise.resolve(null);
@@ -151,9 +151,9 @@ test('the first relay to try varies, since one may answer and then forward nothi
 }, 25_000);
 
 test('close() aborts a pending relayed dial', async () => {
-  const dial = vi.spyOn(Relay.prototype, 'dial');
+  const dial = vi.spyOn(CircuitRelay.prototype, 'dial');
   // The relay drops what it should forward.
-  const receive = vi.spyOn(Relay.prototype, 'receive').mockReturnValue(true);
+  const receive = vi.spyOn(CircuitRelay.prototype, 'receive').mockReturnValue(true);
   const [one] = await apart();
   await one.until(() => receive.mock.calls.some(([from]) => from === 1), 'asked');
   const asked = dial.mock.calls.findLastIndex(([to]) => to === 3);
@@ -161,9 +161,9 @@ test('close() aborts a pending relayed dial', async () => {
   expect(await dial.mock.results[asked]?.value).toBeNull();
 }, 2_500);
 
-/** A `Relay` with a stub owner. */
-function end(owner: Partial<RelayOwner>): Relay {
-  return new Relay({
+/** A `CircuitRelay` with a stub owner. */
+function end(owner: Partial<CircuitRelayOwner>): CircuitRelay {
+  return new CircuitRelay({
     enter: () => null,
     accepted: () => undefined,
     send: () => undefined,
@@ -196,8 +196,8 @@ test('a relay that invents callers does not lock out direct peers or other relay
   expect(gate.enter('10.0.0.1', () => undefined)).not.toBeNull();
   called.receive(3, call(1));
   expect(entered.at(-1)).not.toBeNull();
-  called.lost(2);
-  called.lost(3);
+  called.onDisconnected(2);
+  called.onDisconnected(3);
 });
 
 test('one caller’s flood through a relay does not block other callers', () => {
@@ -223,7 +223,7 @@ test('a restarted process uses a new call number', async () => {
     const sent: Uint8Array[] = [];
     const caller = end({ send: (_to, frame) => sent.push(frame) });
     void caller.dial(3, [2]);
-    caller.lost(2);
+    caller.onDisconnected(2);
     return numberIn(sent[0]);
   });
   expect(numbers[0]).not.toBe(numbers[1]);
@@ -237,6 +237,6 @@ test('a relayed dial fails if the send queue for the relay is full', async () =>
   await vi.waitFor(() => expect(sent.length).toBeGreaterThan(1));
   // Only `call` and `cut` were sent, no data.
   expect(new Set(sent.map(({ length }) => length)).size).toBe(1);
-  caller.lost(2);
+  caller.onDisconnected(2);
   expect(await dialled).toBeNull();
 });

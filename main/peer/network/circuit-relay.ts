@@ -26,7 +26,7 @@ function limiterSourceOf(through: PeerId): string {
 
 const SEGMENT_KINDS = ['call', 'data', 'more', 'end', 'cut'] as const;
 
-export interface RelayOwner extends Pick<TransportOwner, 'enter' | 'accepted'> {
+export interface CircuitRelayOwner extends Pick<TransportOwner, 'enter' | 'accepted'> {
   /** Sends a frame to this peer, if it is connected. */
   readonly send: (to: PeerId, frame: Uint8Array) => void;
   /** Whether the send queue for this peer has room for relayed frames. */
@@ -43,20 +43,20 @@ interface Call {
   readonly isCaller: boolean;
 }
 
-interface End {
+interface Endpoint {
   readonly stream: RelayedStream;
   readonly through: PeerId;
 }
 
 /** Both roles of one peer: an end of relayed streams, and a relay for others. */
-export class Relay {
-  readonly #owner: RelayOwner;
-  readonly #ends = new Map<string, End>();
+export class CircuitRelay {
+  readonly #owner: CircuitRelayOwner;
+  readonly #endpoints = new Map<string, Endpoint>();
   /** The rate limit of forwarded calls, by caller and callee. */
   readonly #callers = new Map<PeerId, Map<PeerId, TokenBucket>>();
   readonly #openTunnel = network.createTunnelOpener();
 
-  constructor(owner: RelayOwner) {
+  constructor(owner: CircuitRelayOwner) {
     this.#owner = owner;
   }
 
@@ -82,8 +82,8 @@ export class Relay {
   }
 
   /** The connection to this peer has closed: destroys all streams that it relayed. */
-  lost(through: PeerId): void {
-    for (const end of this.#ends.values()) if (end.through === through) end.stream.destroy();
+  onDisconnected(through: PeerId): void {
+    for (const end of this.#endpoints.values()) if (end.through === through) end.stream.destroy();
     this.#callers.delete(through);
     for (const byCallee of this.#callers.values()) byCallee.delete(through);
   }
@@ -108,7 +108,7 @@ export class Relay {
 
   #receiveAsEndpoint(through: PeerId, call: Call, segment: RelaySegment): void {
     const own = reversed(call);
-    const end = this.#ends.get(streamKeyOf(through, own));
+    const end = this.#endpoints.get(streamKeyOf(through, own));
     if (end !== undefined) end.stream.receive(segment);
     else if (segment.kind === 'call' && call.isCaller) this.#answer(through, own);
     else if (segment.kind !== 'cut') this.#send(through, own, { kind: 'cut' });
@@ -139,11 +139,11 @@ export class Relay {
         else this.#send(through, call, segment);
       },
       closed: () => {
-        this.#ends.delete(name);
+        this.#endpoints.delete(name);
         closed();
       },
     });
-    this.#ends.set(name, { stream, through });
+    this.#endpoints.set(name, { stream, through });
     return stream;
   }
 
