@@ -104,7 +104,7 @@ export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
   isSigned: IsSigned,
-  decided = NOTHING_DECIDED,
+  decisions = NOTHING_DECIDED,
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
@@ -114,22 +114,27 @@ export function foldEntries(
     filings: { ...before.filings },
   };
   for (const entry of entries) {
-    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decided);
+    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decisions);
     state = step.state;
     if (step.change !== null) changes.push(step.change);
   }
   return { state, changes };
 }
 
-function foldEntry(state: BatchState, entry: Entry, isSigned: IsSigned, decided: Decisions): Step {
+function foldEntry(
+  state: BatchState,
+  entry: Entry,
+  isSigned: IsSigned,
+  decisions: Decisions,
+): Step {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, isSigned, decided);
+      return foldMessage(state, entry, isSigned, decisions);
     case 'voters': {
-      const step = foldVoters(state, entry, decided);
-      const isFork = decided.forks.some(({ from }) => from === entry.seq);
+      const step = foldVoters(state, entry, decisions);
+      const isFork = decisions.forks.some(({ from }) => from === entry.seq);
       return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, decided), { kind: 'forked' })
+        ? withRow(step.state, withPersonAsAuthor(entry, decisions), { kind: 'forked' })
         : step;
     }
     case 'leader':
@@ -146,8 +151,8 @@ function isMemberAt(members: Decisions['members'], { author, seq }: Entry): bool
 }
 
 /** The entry with a person as its author, in place of a device. */
-function withPersonAsAuthor(entry: Entry, decided: Decisions): Entry {
-  const author = personAt(decided, entry.author, entry.seq);
+function withPersonAsAuthor(entry: Entry, decisions: Decisions): Entry {
+  const author = personAt(decisions, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
 
@@ -155,16 +160,16 @@ function foldMessage(
   state: BatchState,
   signed: Entry,
   isSigned: IsSigned,
-  decided: Decisions,
+  decisions: Decisions,
 ): Step {
-  const { byAdmins, members, deviceOnlyDepartures } = decided;
-  const entry = withPersonAsAuthor(signed, decided);
+  const { byAdmins, members, deviceOnlyDepartures } = decisions;
+  const entry = withPersonAsAuthor(signed, decisions);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.filings, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be a thief's, so its signature proves nothing any more.
-  const isRetired = isRetiredAt(decided, signed.author, signed.seq);
+  const isRetired = isRetiredAt(decisions, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : isSigned);
   switch (payload.kind) {
     case 'text':
@@ -199,7 +204,7 @@ function foldMessage(
       return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, payload, decided);
+      return foldExclusion(state, entry, payload, decisions);
     case 'admission': {
       const { who } = payload;
       const isEffective = members.get(who)?.[0] === entry.seq;
@@ -231,13 +236,13 @@ function foldExclusion(
   state: BatchState,
   entry: Entry,
   payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
-  decided: Decisions,
+  decisions: Decisions,
 ): Step {
-  const who = personAt(decided, payload.who, entry.seq);
+  const who = personAt(decisions, payload.who, entry.seq);
   const isShown =
     payload.kind === 'removal'
-      ? decided.removals.includes(entry.id)
-      : decided.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
+      ? decisions.removals.includes(entry.id)
+      : decisions.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
   return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
 }
 
@@ -306,8 +311,8 @@ function foldName(
     : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step {
-  const entry = withPersonAsAuthor(signed, decided);
+function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): Step {
+  const entry = withPersonAsAuthor(signed, decisions);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -328,11 +333,11 @@ function foldVoters(before: BatchState, signed: Entry, decided: Decisions): Step
   const away = before.voters.filter((key) => !now.has(key));
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
-  const unannounced = joined.filter(
-    (key) => personAt(decided, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
+  const needJoinRow = joined.filter(
+    (key) => personAt(decisions, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
-  if (unannounced.length === 0) return { state: { ...state, end }, change: null };
-  return withRow({ ...state, end }, entry, { kind: 'joined', people: unannounced });
+  if (needJoinRow.length === 0) return { state: { ...state, end }, change: null };
+  return withRow({ ...state, end }, entry, { kind: 'joined', people: needJoinRow });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */

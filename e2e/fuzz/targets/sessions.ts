@@ -189,7 +189,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
       keys: () => Promise.resolve([key]),
       firstEntryHash: () => null,
       credentials: () => credentials,
-      greeted: () => null,
+      checkHello: () => null,
       proven: ({ hello: theirs }) => {
         isSigned = true;
         const said = theirs === null ? helloBytes : helloFrame(theirs);
@@ -197,10 +197,10 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
           Buffer.compare(said, helloBytes) === 0,
           'a HELLO counts that nobody has signed',
         );
-        connection.introduce();
+        connection.sendIdentity();
         connection.welcome();
       },
-      welcomed: () => connection.open(),
+      onWelcome: () => connection.open(),
       bytes: () => assertInvariant(isSigned, 'bytes count before the proof'),
       message: (_connection, message) => {
         told.push(message);

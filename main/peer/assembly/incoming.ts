@@ -89,7 +89,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
  */
 function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
   const { access, core, group, members, network } = deps;
-  if (isOverloading(network, from, message)) return;
+  if (exceedsReplyQueue(network, from, message)) return;
   // The replica knows nothing of invites. A joining peer repeats its JOIN, so it gets its vote once its admission is committed.
   if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
   const wasNeverVoter = group.wasNeverVoter(key);
@@ -130,7 +130,7 @@ function onCompactEntries(
  * Whether a FETCH or WANT comes from a peer for which too much is queued already. An honest peer reads a reply before it sends
  * the next request; a hostile one could fill this peer's memory with unread replies.
  */
-function isOverloading(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
+function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: ProtocolMessage): boolean {
   if (kind !== 'fetch' && kind !== 'want') return false;
   return (network.connections?.queuedBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
 }
@@ -147,7 +147,7 @@ function onRefused(
 ): void {
   const { code, evidence } = refused;
   if (evidence !== undefined && code === 'GONE_ON') forkOffers.receive(evidence);
-  else if (evidence === undefined || code !== 'REMOVED' || !access.acceptRemoval(evidence)) {
+  else if (evidence === undefined || code !== 'REMOVED' || !access.applyRemovalEvidence(evidence)) {
     refusals.handle(refused);
   }
 }

@@ -69,7 +69,7 @@ export class ReadyDispatcher {
       members.trackQuorum(changed);
       forkOffers.trackQuorum(changed.established);
     }
-    members.expectVoters();
+    members.resetVoterBackoff();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.emitIfDue();
     if (committed.length > 0 && !lifecycle.isOver) onFinal?.(committed);

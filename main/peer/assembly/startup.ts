@@ -42,7 +42,7 @@ import type { PeerNetwork } from '../replica-host/runtime/network.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 /** A restarting service must not bring back a member that has left permanently. */
-const hasLeftForGood: PeerError = {
+const LEFT_PERMANENTLY: PeerError = {
   code: 'BAD_OPTION',
   message:
     'This peer has left its group for good. To join a group, choose an empty folder with --data.',
@@ -106,7 +106,7 @@ export class Startup {
     const first = durable === null ? undefined : await dispatcher.replay(durable);
     if (lifecycle.isOver) return ok(null);
     if (members.departed.has(group.self) && options.staysReadable !== true)
-      return err(hasLeftForGood);
+      return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;
     await metadata.update({ port: must(network.listening, 'the peer is listening').port });
@@ -118,11 +118,11 @@ export class Startup {
       // The inviter's address may have changed. This peer need not be announced yet.
       if (checked.invite !== null) network.discover(checked.invite.group, null);
     } else if (isFounder) {
-      await this.#found(current);
+      await this.#foundGroup(current);
     } else if (durable !== null) {
       // Renewed at each start: the stored invite's maker may have left, and a fork changes the group's id.
       void group.saveLocalInvite(current);
-      this.#run(
+      this.#startReplica(
         current,
         first === undefined ? durable : { ...durable, founderId: first.epoch.leader },
       );
@@ -133,10 +133,10 @@ export class Startup {
   /** Binds the data folder of a joining peer to the group whose identity it has received from a member. */
   async join(learned: Group): Promise<void> {
     const { group } = this.#deps;
-    group.enter(learned);
+    group.initialise(learned);
     await group.save(learned, null);
     await group.saveLocalInvite(learned);
-    this.#run(learned, emptyState(groupHash(sha256, learned.origin)));
+    this.#startReplica(learned, emptyState(groupHash(sha256, learned.origin)));
   }
 
   /** Like {@link join}, after a welcome from the mailbox. The connections restart, since they were made for a peer without a group. */
@@ -173,7 +173,7 @@ export class Startup {
   }
 
   /** Writes entry 1: a voter set with the founder alone. */
-  async #found(created: Group): Promise<void> {
+  async #foundGroup(created: Group): Promise<void> {
     const { group, info, network, options } = this.#deps;
     const hash = groupHash(sha256, created.origin);
     const self = network.member;
@@ -185,13 +185,18 @@ export class Startup {
     });
     await group.save(created, first);
     const lists = [{ seq: 1, voters: [self] }];
-    this.#run(created, { ...emptyState(hash), promised: first.epoch, tail: [first], lists });
+    this.#startReplica(created, {
+      ...emptyState(hash),
+      promised: first.epoch,
+      tail: [first],
+      lists,
+    });
     const { groupName = null } = options;
     if (groupName !== null) void info.renameGroup({ name: groupName });
   }
 
   /** Starts the replica and opens the outbox. */
-  #run(group: Group, durable: DurableState): void {
+  #startReplica(group: Group, durable: DurableState): void {
     const { access, checked, core, identity, lifecycle, metadata, network, nonce, outbox } =
       this.#deps;
     // The peer or its store may have failed during the startup.

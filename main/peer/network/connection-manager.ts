@@ -129,9 +129,9 @@ class ConnectionManager implements Connections {
       keys: (side) => this.#keys(side),
       firstEntryHash: () => options.firstEntryHash(),
       credentials: (knock) => options.credentials(knock),
-      greeted: (connection, hello) => this.#checkHello(connection, hello),
+      checkHello: (connection, hello) => this.#checkHello(connection, hello),
       proven: (connection) => void this.#authorise(connection),
-      welcomed: (connection) => this.#welcomed(connection),
+      onWelcome: (connection) => this.#onWelcome(connection),
       bytes: ({ hello }) => {
         if (hello !== null) options.handlers.bytes(hello.id);
       },
@@ -305,7 +305,7 @@ class ConnectionManager implements Connections {
 
   async #endAll(which: (connection: Connection) => boolean): Promise<void> {
     const ending = [...this.#connections].filter(which);
-    const gone = ending.map((connection) => connection.gone());
+    const gone = ending.map((connection) => connection.closed());
     for (const connection of ending) connection.end('this peer closes');
     await Promise.all(gone);
   }
@@ -391,13 +391,13 @@ class ConnectionManager implements Connections {
   async #authorise(connection: Connection): Promise<void> {
     const remote = this.#authenticatedPeerOf(connection);
     if (remote === null) return;
-    const objection = await this.#options.authorise(remote);
+    const accessRefusal = await this.#options.authorise(remote);
     if (connection.state !== 'proven') return;
-    if (objection !== null) {
-      connection.refuse(objection);
+    if (accessRefusal !== null) {
+      connection.refuse(accessRefusal);
       return;
     }
-    connection.introduce();
+    connection.sendIdentity();
     const refusal = this.#versionOrForkRefusal(connection);
     if (refusal !== null) {
       connection.refuse(refusal);
@@ -427,14 +427,14 @@ class ConnectionManager implements Connections {
     const { peer } = connection;
     while (connection.state === 'proven' && peer !== null) {
       const refusal = this.#identityRefusal(connection, peer);
-      const twin = this.#connectionToCopyOf(peer, refusal);
-      if (twin !== undefined) {
-        if ((await twin.connection.probe(PROBE_MS)) !== null) {
-          connection.refuse(clash(twin.peer, peer));
+      const duplicate = this.#connectionToCopyOf(peer, refusal);
+      if (duplicate !== undefined) {
+        if ((await duplicate.connection.probe(PROBE_MS)) !== null) {
+          connection.refuse(clash(duplicate.peer, peer));
           return;
         }
-        if (this.#established.get(twin.peer.id) === twin)
-          this.#replace(twin, 'the peer with this key has restarted');
+        if (this.#established.get(duplicate.peer.id) === duplicate)
+          this.#replace(duplicate, 'the peer with this key has restarted');
         continue;
       }
       if (refusal !== null) {
@@ -449,12 +449,12 @@ class ConnectionManager implements Connections {
         if (decidesLast) this.#establish(connection, peer);
         return;
       }
-      const isBetter =
+      const replacesRelayed =
         sameProcess(older.peer, peer) && older.connection.isRelayed && !connection.isRelayed;
-      if (!isBetter && (await older.connection.probe(PROBE_MS)) !== null) {
+      if (!replacesRelayed && (await older.connection.probe(PROBE_MS)) !== null) {
         const refusal = clash(older.peer, peer);
         if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(older, peer, refusal)) {
-          await older.connection.gone();
+          await older.connection.closed();
           continue;
         }
         connection.refuse(refusal);
@@ -505,13 +505,13 @@ class ConnectionManager implements Connections {
     const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to report that its group has forked.
     if (ours !== null && theirs !== null && !bytesEqual(ours, theirs)) return 'yield';
-    const copy = self.identity.publicKey === peer.key;
-    if (peer.id !== self.id && !copy) return this.#options.admit(peer);
-    const stays = copy ? connection.older : connection.side === 'acceptor';
-    return stays ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
+    const hasOwnKey = self.identity.publicKey === peer.key;
+    if (peer.id !== self.id && !hasOwnKey) return this.#options.admit(peer);
+    const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
+    return keepsId ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }
 
-  #welcomed(connection: Connection): void {
+  #onWelcome(connection: Connection): void {
     const { peer } = connection;
     if (peer === null) return;
     if (this.#options.self.id > peer.id) {

@@ -76,8 +76,8 @@ export class ChangesTable {
     const columns = [seq, idBytes(id), message, author, sentAt] as const;
     if (change.kind !== 'reaction') {
       const [type, kept] = STORED[change.kind];
-      this.#run.rewrite.run(...columns, type, bodyOf(body));
-      this.#run.forget.run(message, author, type, message, author, type, kept);
+      this.#run.addVersion.run(...columns, type, bodyOf(body));
+      this.#run.pruneVersions.run(message, author, type, message, author, type, kept);
     } else if (change.isOn) this.#run.react.run(...columns, change.emoji, message, author, message);
     else this.#run.deleteReaction.run(message, author, change.emoji);
   }
@@ -132,10 +132,10 @@ function changeOf(message: MessageId, [by, emoji, body]: ChangeColumns): Message
 
 function prepare(db: SqlDatabase) {
   return {
-    rewrite: db.prepare(
+    addVersion: db.prepare(
       'INSERT INTO changes (seq, id, message, author, sent_at, type, body) VALUES (?, ?, ?, ?, ?, ?, ?)',
     ),
-    forget: db.prepare(
+    pruneVersions: db.prepare(
       `DELETE FROM changes WHERE message = ? AND author = ? AND type = ? AND seq <= (
          SELECT seq FROM changes WHERE message = ? AND author = ? AND type = ?
          ORDER BY seq DESC LIMIT 1 OFFSET ?)`,

@@ -16,8 +16,7 @@ export class PendingDeletions {
     for (const one of deletions) this.#byTarget.set(targetOf(one.message, one.author), one);
   }
 
-  /** The deletions that target one of these entries. */
-  about(entries: readonly Entry[], decided = NOTHING_DECIDED): readonly Deletion[] {
+  targeting(entries: readonly Entry[], decided = NOTHING_DECIDED): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(
       ({ author, id, seq }) =>

@@ -35,10 +35,10 @@ const LAG_THRESHOLD = 5_000;
 const IN_MEMORY_ENTRIES = 500;
 
 /** Rows added to the search index before yielding to the event loop. */
-const INDEXED_AT_ONCE = 500;
+const INDEX_BATCH = 500;
 
 /** Signatures verified before yielding to the event loop; each takes 0.1 ms. */
-const VERIFIED_AT_ONCE = 64;
+const VERIFY_BATCH = 64;
 
 /** Background work pauses for this long after a query for rows, to leave the CPU to a window that is scrolling. */
 const BACKGROUND_PAUSE_MS = 300;
@@ -126,15 +126,16 @@ export class Projector {
       this.#reading = null;
       if (view === null) return;
       const before = view.seq;
-      const seen = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
+      const timing = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
       const entries = unpackEntries(packed);
-      const taken = view.applyEntries(entries, seen, decided);
-      if (taken === 'foreign') {
+      const modified = view.applyEntries(entries, timing, decided);
+      if (modified === 'diverged') {
         this.#rebuild('it was built from another history');
         return;
       }
-      const due = this.#deletions.about(entries, decided);
-      const changed = due.length === 0 ? taken : [...new Set([...taken, ...view.erase(due)])];
+      const deletions = this.#deletions.targeting(entries, decided);
+      const changed =
+        deletions.length === 0 ? modified : [...new Set([...modified, ...view.erase(deletions)])];
       if (view === this.#onDisk) this.#deletions.forgetFinal(entries, decided);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
@@ -147,13 +148,13 @@ export class Projector {
     });
   }
 
-  answer(question: ViewQuery): ViewAnswers[ViewQuery['kind']] {
-    let answer = emptyAnswerFor(question);
+  answer(query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
+    let answer = emptyAnswerFor(query);
     this.#runOrRebuild(() => {
       const view = this.#inMemory ?? this.#onDisk;
       if (view === null) return;
-      answer = this.#query(view, question);
-      if (question.kind === 'rows') this.#beginRest();
+      answer = this.#query(view, query);
+      if (query.kind === 'rows') this.#pauseBackgroundWork();
       // A query may have verified signatures, and the cached results must be committed.
       this.#advance();
     });
@@ -166,10 +167,10 @@ export class Projector {
     } catch {
       // The next start resumes from the file's last commit, or rebuilds it.
     }
-    this.#end();
+    this.#releaseViews();
   }
 
-  #beginRest(): void {
+  #pauseBackgroundWork(): void {
     this.#pause.clear();
     this.#pause.within(BACKGROUND_PAUSE_MS);
   }
@@ -183,30 +184,30 @@ export class Projector {
 
   /** Does the next piece of work, by priority: request new entries, index their words, verify their signatures, commit. */
   #advance(): void {
-    const [final, onDisk] = [this.#commitIndex, this.#onDisk];
-    if (final === null || onDisk === null || this.#reading !== null) return;
+    const [commitIndex, onDisk] = [this.#commitIndex, this.#onDisk];
+    if (commitIndex === null || onDisk === null || this.#reading !== null) return;
     const isFirst = !this.#hasBegun;
     this.#hasBegun = true;
-    if (isFirst && final - onDisk.seq > LAG_THRESHOLD) {
+    if (isFirst && commitIndex - onDisk.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(
         this.#source.group,
-        viewAfter(final - IN_MEMORY_ENTRIES),
+        viewAfter(commitIndex - IN_MEMORY_ENTRIES),
       );
     }
     const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
     const isFull = newest === null || newest.places >= LAG_THRESHOLD;
-    const next = !isFull && newest.seq < final ? newest : onDisk;
+    const next = !isFull && newest.seq < commitIndex ? newest : onDisk;
     const hasBacklog =
-      next === onDisk && (next.seq < final ? !isFull : onDisk.unindexed > INDEXED_AT_ONCE);
+      next === onDisk && (next.seq < commitIndex ? !isFull : onDisk.unindexed > INDEX_BATCH);
     if (this.#pause.isSet && hasBacklog && !isFirst) {
       onDisk.commit();
-    } else if (next.seq < final || (isFirst && next.seq > 0)) {
+    } else if (next.seq < commitIndex || (isFirst && next.seq > 0)) {
       // The first read also verifies that the log still matches the view.
       this.#reading = next;
-      this.#commitIndexAtRead = final;
+      this.#commitIndexAtRead = commitIndex;
       this.#handlers.requestEntries(Math.max(1, next.seq));
-    } else if (onDisk.index(INDEXED_AT_ONCE) || this.#verifySome(onDisk)) {
+    } else if (onDisk.index(INDEX_BATCH) || this.#verifyBatch(onDisk)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
       runtime.setImmediate(() => {
@@ -218,10 +219,8 @@ export class Projector {
     }
   }
 
-  #verifySome(view: ViewDatabase): boolean {
-    return (
-      this.#source.verifiesLazily !== true && !this.#pause.isSet && view.verify(VERIFIED_AT_ONCE)
-    );
+  #verifyBatch(view: ViewDatabase): boolean {
+    return this.#source.verifiesLazily !== true && !this.#pause.isSet && view.verify(VERIFY_BATCH);
   }
 
   /** Emits the change after a read, and switches to the view on disk once it has caught up. */
@@ -280,37 +279,37 @@ export class Projector {
     return view.messagesBetween(after, place, this.#source.self);
   }
 
-  #query(view: ViewDatabase, question: ViewQuery): ViewAnswers[ViewQuery['kind']] {
-    switch (question.kind) {
+  #query(view: ViewDatabase, query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
+    switch (query.kind) {
       case 'rows': {
-        const { from, limit, topic } = question;
+        const { from, limit, topic } = query;
         return topic === undefined ? view.rows(from, limit) : view.rowsIn(topic, from, limit);
       }
       case 'place': {
-        const place = view.placeOf(question.seq);
-        return question.topic === undefined ? place : view.countIn(question.topic, place) + 1;
+        const place = view.placeOf(query.seq);
+        return query.topic === undefined ? place : view.countIn(query.topic, place) + 1;
       }
       case 'unread':
-        return view === this.#inMemory ? this.#unreadSince(question, view) : view.unread(question);
+        return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
       case 'unread-in':
-        return view.unreadIn(question.topics, question);
+        return view.unreadIn(query.topics, query);
       case 'show':
         this.#topicFilter =
-          question.topic === null ? null : new TopicViewFilter(question.topic, EMITTED_ROWS_MAX);
+          query.topic === null ? null : new TopicViewFilter(query.topic, EMITTED_ROWS_MAX);
         this.#emit(this.#shown ?? view, []);
         return null;
       case 'lists':
-        return view.openLists(question.limit);
+        return view.openLists(query.limit);
       case 'find':
-        return view.find(question.ids);
+        return view.find(query.ids);
       case 'details':
-        return view.details(question.id);
+        return view.details(query.id);
       case 'search': {
-        const { hits, isComplete } = view.search(question);
+        const { hits, isComplete } = view.search(query);
         return { hits, isComplete: isComplete && view === this.#onDisk };
       }
       default:
-        return assertNever(question, 'question');
+        return assertNever(query, 'question');
     }
   }
 
@@ -318,11 +317,11 @@ export class Projector {
    * The in-memory view lacks older unread messages. Their number is extrapolated from the share of unread messages
    * among the newest entries.
    */
-  #unreadSince(question: UnreadQuery, newest: ViewDatabase): Unread {
-    const unread = newest.unread(question);
-    const known = Math.min(IN_MEMORY_ENTRIES, newest.seq - question.after);
+  #unreadSince(query: UnreadQuery, newest: ViewDatabase): Unread {
+    const unread = newest.unread(query);
+    const known = Math.min(IN_MEMORY_ENTRIES, newest.seq - query.after);
     const share = known > 0 ? unread.count / known : 0;
-    const count = Math.round(share * (newest.seq - question.after));
+    const count = Math.round(share * (newest.seq - query.after));
     return { ...unread, count: Math.min(UNREAD_MAX, Math.max(unread.count, count)) };
   }
 
@@ -337,7 +336,7 @@ export class Projector {
   }
 
   #rebuild(why: string): void {
-    this.#end();
+    this.#releaseViews();
     if (this.#hasRebuilt) {
       const message = `The conversation in ${this.#source.folder} cannot be prepared for reading (${why}).`;
       this.#handlers.failed({ code: 'DISK', message, fatal: true });
@@ -351,7 +350,7 @@ export class Projector {
     });
   }
 
-  #end(): void {
+  #releaseViews(): void {
     for (const view of [this.#inMemory, this.#onDisk]) view?.abandon();
     this.#inMemory = null;
     this.#onDisk = null;

@@ -62,15 +62,15 @@ export class RowWriter {
   apply(
     changes: readonly FoldChange[],
     entryAt: (seq: Seq) => Entry,
-    seen: CommitTiming,
+    timing: CommitTiming,
   ): ReadonlySet<RowIndex> {
     const changed = new Set<RowIndex>();
     for (const change of changes) {
       if (change.kind === 'added') {
-        for (const place of this.#add(change.row, entryAt(change.row.seq), seen))
+        for (const place of this.#add(change.row, entryAt(change.row.seq), timing))
           changed.add(place);
       } else {
-        const place = this.#change(change, entryAt(change.seq));
+        const place = this.#applyChange(change, entryAt(change.seq));
         if (place !== null) changed.add(place);
       }
     }
@@ -85,18 +85,18 @@ export class RowWriter {
   }
 
   /** Inserts a row. Returns the places of older rows that it affects. */
-  #add(row: Row, entry: Entry, seen: CommitTiming): readonly RowIndex[] {
-    const isNew = row.seq > seen.after;
-    const sentAt = isNew ? writtenAt(entry, seen.clocks) : entry.sentAt;
+  #add(row: Row, entry: Entry, timing: CommitTiming): readonly RowIndex[] {
+    const isNew = row.seq > timing.after;
+    const sentAt = isNew ? writtenAt(entry, timing.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
-    const arrivedAt = mayBeLate ? finalArrival(entry, seen.clocks, seen.arrivals) : undefined;
+    const arrivedAt = mayBeLate ? finalArrival(entry, timing.clocks, timing.arrivals) : undefined;
     const [place, seq, id, kind, , signedAt, body, , more, topic] = storedRowOf(
       row,
       entry,
       sentAt,
       arrivedAt,
     );
-    const [author, finalAt] = [this.#numberOf(row.author), isNew ? seen.at : null];
+    const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
     this.#run.add.run(place, seq, id, kind, author, signedAt, body, more, topic, finalAt);
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
@@ -105,14 +105,14 @@ export class RowWriter {
     return leaver === null ? NO_PLACES : this.#tables.lists.trackDeparture(leaver, row.seq);
   }
 
-  #numberOf(author: PeerKey): number {
+  #authorNumberOf(author: PeerKey): number {
     const number = this.#authors.get(author) ?? (this.#run.author.get(keyBytes(author)) as number);
     this.#authors.set(author, number);
     return number;
   }
 
   /** Returns the place of the affected row; null if there is none. */
-  #change(change: MessageChange, entry: Entry): RowIndex | null {
+  #applyChange(change: MessageChange, entry: Entry): RowIndex | null {
     const message = idBytes(change.message);
     switch (change.kind) {
       case 'deletion':

@@ -140,26 +140,30 @@ export class ViewDatabase {
 
   /**
    * Applies new entries. The batch starts with the last applied entry again, whose hash proves that the history is the
-   * same; if it differs, returns `foreign`. Otherwise returns the places of modified older rows.
+   * same; if it differs, returns `diverged`. Otherwise returns the places of modified older rows.
    */
   applyEntries(
     entries: readonly Entry[],
-    seen: CommitTiming,
+    timing: CommitTiming,
     decided = NOTHING_DECIDED,
-  ): readonly RowIndex[] | 'foreign' {
+  ): readonly RowIndex[] | 'diverged' {
     const { hash, view } = this.#state;
     const [first] = entries;
-    if (first?.seq === view.seq && hash !== '' && hexOf(first.hash) !== hash) return 'foreign';
-    const news = first?.seq === view.seq ? entries.slice(1) : entries;
-    const last = news.at(-1);
+    if (first?.seq === view.seq && hash !== '' && hexOf(first.hash) !== hash) return 'diverged';
+    const added = first?.seq === view.seq ? entries.slice(1) : entries;
+    const last = added.at(-1);
     if (last === undefined) return [];
     // The signature of a text is verified later (proofs-table.ts).
     const isSigned = (message: Message): boolean =>
       !(isControlRecord(message.body) || isAmendment(message.body)) ||
       this.#signatures.isSignedByAuthor(message);
-    const { changes, state } = foldEntries(view, news, isSigned, decided);
+    const { changes, state } = foldEntries(view, added, isSigned, decided);
     this.#begin();
-    const changed = this.#writer.apply(changes, (seq) => news[seq - view.seq - 1] as Entry, seen);
+    const changed = this.#writer.apply(
+      changes,
+      (seq) => added[seq - view.seq - 1] as Entry,
+      timing,
+    );
     this.#hidden.applyAfter(view.places);
     this.#search.flush();
     this.#search.addDays(changes);

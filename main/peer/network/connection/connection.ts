@@ -93,14 +93,14 @@ export interface ConnectionOwner {
   /** This side's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
   /** A HELLO has arrived. Returns a refusal, or null to continue. */
-  readonly greeted: (connection: Connection, hello: Hello) => Refusal | null;
+  readonly checkHello: (connection: Connection, hello: Hello) => Refusal | null;
   /**
    * The other side has authenticated and sent its credentials. The owner decides whether this side identifies itself
    * and sends WELCOME.
    */
   readonly proven: (connection: Connection) => void;
   /** The other side has sent WELCOME. */
-  readonly welcomed: (connection: Connection) => void;
+  readonly onWelcome: (connection: Connection) => void;
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly bytes: (connection: Connection) => void;
   readonly message: (connection: Connection, message: ProtocolMessage) => void;
@@ -198,7 +198,7 @@ export class Connection {
   }
 
   /** Whether this process has been running longer than the remote one. Breaks the tie between two processes with the same identity. */
-  get older(): boolean {
+  get hasLongerUptime(): boolean {
     const [own, theirs] = [this.#ownHello?.upMs ?? 0, this.#hello?.upMs ?? 0];
     return own > theirs || (own === theirs && this.side === 'acceptor');
   }
@@ -234,8 +234,8 @@ export class Connection {
   }
 
   /** Resolves once all earlier writes have been handed to the operating system; false if the connection has closed. */
-  taken(): Promise<boolean> {
-    return this.#writer.taken();
+  flushed(): Promise<boolean> {
+    return this.#writer.flushed();
   }
 
   /** See {@link FrameReader.lastReadAt}. */
@@ -251,7 +251,7 @@ export class Connection {
   }
 
   /** Sends HELLO, PROOF and CREDENTIALS, once. */
-  introduce(): void {
+  sendIdentity(): void {
     if (this.#ownHello !== null || this.#knock === null || this.#isEnded()) return;
     this.#ownHello = this.#owner.hello();
     const frame = helloFrame(this.#ownHello);
@@ -297,7 +297,7 @@ export class Connection {
   }
 
   /**
-   * Sends a feature's frame and resolves once the system has taken it; false if the connection has closed. The frame's
+   * Sends a feature's frame and resolves once it is flushed; false if the connection has closed. The frame's
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
   async sendFrameAndWait(feature: number, content: Uint8Array): Promise<boolean> {
@@ -306,9 +306,9 @@ export class Connection {
       : featureFrame(feature, content);
     this.#reusableFrame = null;
     this.send(frame);
-    const isTaken = await this.taken();
-    if (isTaken) this.#reusableFrame = frame;
-    return isTaken;
+    const isFlushed = await this.flushed();
+    if (isFlushed) this.#reusableFrame = frame;
+    return isFlushed;
   }
 
   /** See {@link PingTracker.probe}; null on a connection that is not up. */
@@ -353,7 +353,7 @@ export class Connection {
   }
 
   /** Resolves once the stream has closed, at most {@link CLOSE_MS} after the connection's end. */
-  gone(): Promise<void> {
+  closed(): Promise<void> {
     if (this.#stream.closed) return Promise.resolve();
     return new Promise((resolve) => this.#stream.once('close', () => resolve()));
   }
@@ -370,11 +370,11 @@ export class Connection {
   #receive(payload: Uint8Array): void {
     const kind = payload[0] as number;
     if (kind === FRAME.refuse) {
-      this.#refused(payload);
+      this.#receiveRefuse(payload);
     } else if (this.#state === 'up') {
       if (kind < PRESENCE_KINDS_FROM) this.#receiveMessage(payload);
       else if (kind < CONNECTION_KINDS_FROM) this.#receivePresence(payload);
-      else this.#receiveUp(kind, payload);
+      else this.#receiveConnectionFrame(kind, payload);
     } else if (this.#state === 'knock' && kind === FRAME.knock) {
       this.#receiveKnock(payload);
     } else if (this.#state === 'hello' && kind === FRAME.hello) {
@@ -385,7 +385,7 @@ export class Connection {
       this.#receiveCredentials(payload);
     } else if (this.#state === 'proven' && kind === FRAME.welcome && !this.#hasReceivedWelcome) {
       this.#hasReceivedWelcome = true;
-      this.#owner.welcomed(this);
+      this.#owner.onWelcome(this);
     } else {
       this.refuse(badFrame(`frame ${kind} in state ${this.#state}`));
     }
@@ -406,7 +406,7 @@ export class Connection {
     this.#owner.presence(this, presence);
   }
 
-  #receiveUp(kind: number, payload: Uint8Array): void {
+  #receiveConnectionFrame(kind: number, payload: Uint8Array): void {
     if (kind === FRAME.ping) {
       this.#write(PONG_FRAME);
     } else if (kind === FRAME.pass || kind === FRAME.passed) {
@@ -423,7 +423,7 @@ export class Connection {
     }
   }
 
-  #refused(payload: Uint8Array): void {
+  #receiveRefuse(payload: Uint8Array): void {
     const decoded = decodeRefuse(payload);
     if (!decoded.ok) this.refuse(badFrame(decoded.error));
     else this.#finish({ refusal: decoded.value, by: 'them', why: decoded.value.message });
@@ -454,7 +454,7 @@ export class Connection {
     // A peer that has the group's history identifies itself first only if the other side's KNOCK has proven the same history. One
     // side always begins: the dialler if both have a history, otherwise the side that has none.
     if (this.#firstEntryHash === null || (shared !== null && this.side === 'dialler'))
-      this.introduce();
+      this.sendIdentity();
   }
 
   #keyProvenBy(knock: Uint8Array, keys: readonly Uint8Array[]): Uint8Array | null {
@@ -469,7 +469,7 @@ export class Connection {
     }
     this.#hello = decoded.value;
     this.#helloBytes = payload.slice();
-    const refusal = this.#owner.greeted(this, decoded.value);
+    const refusal = this.#owner.checkHello(this, decoded.value);
     if (refusal === null) this.#state = 'proof';
     else this.refuse(refusal);
   }
@@ -528,7 +528,7 @@ export class Connection {
       this.#state = 'closed';
       this.#owner.ended(this, ending);
     });
-    const cut = runtime.unref(setTimeout(() => this.#stream.destroy(), CLOSE_MS));
-    this.#stream.once('close', () => clearTimeout(cut));
+    const closeTimer = runtime.unref(setTimeout(() => this.#stream.destroy(), CLOSE_MS));
+    this.#stream.once('close', () => clearTimeout(closeTimer));
   }
 }

@@ -45,17 +45,17 @@ export class FrameWriter {
   }
 
   /** Resolves once all earlier writes have been handed to the operating system; false if the stream has ended. */
-  taken(): Promise<boolean> {
+  flushed(): Promise<boolean> {
     return new Promise((resolve) => {
-      const isTaken = (error?: Error | null): void => resolve(!error);
+      const onFlushed = (error?: Error | null): void => resolve(!error);
       if (this.#stream.destroyed || !this.#stream.writable) resolve(false);
-      else if (this.#queue.length > 0) this.flush(isTaken);
-      else this.#stream.write(NO_BYTES, isTaken);
+      else if (this.#queue.length > 0) this.flush(onFlushed);
+      else this.#stream.write(NO_BYTES, onFlushed);
     });
   }
 
-  /** Writes the queued frames now. If there are any, `taken` is called once the system has them. */
-  flush(taken?: (error?: Error | null) => void): void {
+  /** Writes the queued frames now. If there are any, `onFlushed` is called once the system has them. */
+  flush(onFlushed?: (error?: Error | null) => void): void {
     this.#isFlushing = false;
     const queue = this.#queue;
     if (queue.length === 0 || this.#stream.destroyed) return;
@@ -65,13 +65,13 @@ export class FrameWriter {
     this.#queue = [];
     this.#queuedBytes = 0;
     if (queue.length === 1) {
-      this.#stream.write(queue[0] as Uint8Array, taken);
+      this.#stream.write(queue[0] as Uint8Array, onFlushed);
     } else if (bytes <= COALESCE_BYTES_MAX) {
-      this.#stream.write(gather(queue, bytes), taken);
+      this.#stream.write(gather(queue, bytes), onFlushed);
     } else {
       this.#stream.cork();
       for (const frame of queue.slice(0, -1)) this.#stream.write(frame);
-      this.#stream.write(queue.at(-1) as Uint8Array, taken);
+      this.#stream.write(queue.at(-1) as Uint8Array, onFlushed);
       this.#stream.uncork();
     }
   }

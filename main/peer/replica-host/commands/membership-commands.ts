@@ -93,11 +93,11 @@ export class MembershipCommands implements MembershipHandlers {
     const { clocks, group, identity, network, outbox } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
     await network.listenBeyondLoopback();
-    const made = createInvite(identity, terms);
-    if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(made))))
+    const invite = createInvite(identity, terms);
+    if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
     clocks.check();
-    const view = this.invites().find(({ key }) => key === made.key);
+    const view = this.invites().find(({ key }) => key === invite.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }
 
@@ -119,14 +119,23 @@ export class MembershipCommands implements MembershipHandlers {
   describe(invite: InviteState): InviteView {
     const { group, identity } = this.#deps;
     const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
-    const isDerived = maker === identity.publicKey && nonce !== null && device !== 'recovery';
-    const link = isDerived ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
-    const ofDevice = device && {
+    const canDeriveLink = maker === identity.publicKey && nonce !== null && device !== 'recovery';
+    const link = canDeriveLink ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
+    const deviceFields = device && {
       device,
       makerDevice: maker,
       ...(madeAt !== undefined && { madeAt }),
     };
-    return { key, maker: group.personOf(maker), until, uses, used, isRevoked, link, ...ofDevice };
+    return {
+      key,
+      maker: group.personOf(maker),
+      until,
+      uses,
+      used,
+      isRevoked,
+      link,
+      ...deviceFields,
+    };
   }
 
   /** Only the invite's maker and admins may revoke it. */

@@ -92,7 +92,7 @@ export class AccessEnforcer {
   }
 
   /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
-  acceptRemoval(bytes: Uint8Array): boolean {
+  applyRemovalEvidence(bytes: Uint8Array): boolean {
     const { mutableRoster: roster, self } = this.#deps.group;
     const decoded = decodeRemovalEvidence(bytes);
     if (decoded === null || roster === undefined) return false;

@@ -121,8 +121,7 @@ export class AdmissionControl {
   readonly #group: Group;
   readonly #roster: ReadonlyRoster;
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
-  /** Admissions in progress. */
-  readonly #deciding = new Map<PeerKey, Promise<Refusal | null>>();
+  readonly #inProgress = new Map<PeerKey, Promise<Refusal | null>>();
   /** Called when a peer's admission record is committed. */
   readonly #commitWaiters = new Map<PeerKey, () => void>();
   /** Peers accepted without a quorum on an admission that this peer has not seen. */
@@ -157,8 +156,8 @@ export class AdmissionControl {
     const { id, roots } = this.#group;
     const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, theirs)) === true;
     // If both sides have forked, the one with the lower group id makes the offer.
-    const isFirst = roots.fork !== null && compareBytes(id, theirs) < 0;
-    if (!isFormer && !isFirst) return null;
+    const hasLowerId = roots.fork !== null && compareBytes(id, theirs) < 0;
+    if (!isFormer && !hasLowerId) return null;
     const message = 'the group has forked without this peer, which may join the fork';
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
@@ -368,9 +367,9 @@ export class AdmissionControl {
   /** Concurrent connections of one joining peer share one decision. */
   #admitOnce(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
     const who = remote.peer.key;
-    const deciding = this.#deciding.get(who) ?? this.#admit(remote, admission);
-    this.#deciding.set(who, deciding);
-    return deciding.finally(() => this.#deciding.delete(who));
+    const inProgress = this.#inProgress.get(who) ?? this.#admit(remote, admission);
+    this.#inProgress.set(who, inProgress);
+    return inProgress.finally(() => this.#inProgress.delete(who));
   }
 
   async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {

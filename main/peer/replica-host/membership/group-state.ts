@@ -54,7 +54,7 @@ export interface GroupStateDeps {
 
 const OUTDATED_MAX = 1_000;
 
-const LACKS_DEVICES: Refusal = {
+const LACKS_MULTI_DEVICE: Refusal = {
   code: 'TOO_OLD',
   message: 'people in this group have several devices, which this app does not know',
 };
@@ -78,7 +78,7 @@ export class GroupState {
   #signatures: RecordVerifier | null = null;
   #firstEntryHash: Uint8Array | null = null;
   /** Null for a founder. */
-  #joinedWith: Credentials | null = null;
+  #joinCredentials: Credentials | null = null;
   /** Joining peers whose last HELLO lacked a feature that the group needs. */
   readonly #outdated = new Set<PeerKey>();
 
@@ -87,9 +87,9 @@ export class GroupState {
     this.self = deps.identity.publicKey;
     const stored = deps.store.stored.group;
     if (stored === null) return;
-    const joinedWith = decodeCredentials(stored.credentials);
-    if (joinedWith.ok) this.#joinedWith = joinedWith.value;
-    this.enter(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
+    const joinCredentials = decodeCredentials(stored.credentials);
+    if (joinCredentials.ok) this.#joinCredentials = joinCredentials.value;
+    this.initialise(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
   }
 
   get current(): Group | null {
@@ -155,7 +155,7 @@ export class GroupState {
    */
   readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
     this.#outdated.has(peer.key)
-      ? LACKS_DEVICES
+      ? LACKS_MULTI_DEVICE
       : refusalFor(peer, this.#deps.core.known, this.learners.memberWithId(peer.id));
 
   /**
@@ -171,7 +171,8 @@ export class GroupState {
    * and arrives last.
    */
   get person(): PersonKey {
-    const linked = this.#joinedWith?.kind === 'invited' ? this.#joinedWith.person : undefined;
+    const linked =
+      this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.person : undefined;
     return linked ?? this.roster?.personOf(this.self) ?? this.self;
   }
 
@@ -215,13 +216,13 @@ export class GroupState {
   /** Founds a new group. */
   async create(isDirect: boolean): Promise<void> {
     const group = createGroup(this.self, isDirect);
-    this.enter(group);
+    this.initialise(group);
     // The invite is saved before this peer listens: a local peer that is already dialling looks for it at once. If the start fails,
     // the invite is never used.
     await this.saveLocalInvite(group);
   }
 
-  enter(group: Group): void {
+  initialise(group: Group): void {
     const { core, outbox } = this.#deps;
     this.#current = group;
     this.#signatures = new RecordVerifier(group.origin);
@@ -242,7 +243,7 @@ export class GroupState {
   /** Persists the group; `first` is entry 1 if this peer is the founder. */
   save({ origin, roots }: Group, first: Entry | null): Promise<void> {
     const credentials =
-      this.#joinedWith === null ? new Uint8Array(0) : encodeCredentials(this.#joinedWith);
+      this.#joinCredentials === null ? new Uint8Array(0) : encodeCredentials(this.#joinCredentials);
     return this.#deps.store.saveGroup(
       { id: origin, roots: encodeRoots(roots), credentials },
       first,
@@ -270,10 +271,10 @@ export class GroupState {
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
     if (this.#admission === null) {
-      this.#joinedWith = this.#deps.invite.credentials(knock);
-      return this.#joinedWith;
+      this.#joinCredentials = this.#deps.invite.credentials(knock);
+      return this.#joinCredentials;
     }
-    const credentials = this.#admission.credentialsOf(this.self) ?? this.#joinedWith;
+    const credentials = this.#admission.credentialsOf(this.self) ?? this.#joinCredentials;
     return must(credentials, 'a member has founded the group, or has joined with credentials');
   }
 

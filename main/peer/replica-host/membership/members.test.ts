@@ -21,7 +21,7 @@ test('a peer expects the voters for as long as it has no quorum', () => {
   const members = membersWith(expected);
   for (const established of [false, true]) {
     members.trackQuorum({ established, lists: [[1, 2, 3]] });
-    members.expectVoters();
+    members.resetVoterBackoff();
   }
   expect(expected.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
 });

@@ -191,19 +191,19 @@ export class Members {
   > {
     const roster = this.#deps.group.roster;
     if (roster === undefined) return {};
-    const entrant = roster.admittedDevices.get(key);
+    const device = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);
     const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;
     // An honest voter was admitted before it entered a voter set.
-    const isUninvited = entrant === undefined && this.#profile.sinceOf(key) !== null;
+    const isUninvited = device === undefined && this.#profile.sinceOf(key) !== null;
     return {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),
       ...(removal?.body[0] === RETIREMENT && { retired: true }),
       ...(isUninvited && { uninvited: true }),
       ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
-      ...(entrant?.admission && { invitedWith: entrant.admission.invite.key }),
-      ...(entrant?.admission && entrant.seq !== null && { admitted: entrant.seq }),
+      ...(device?.admission && { invitedWith: device.admission.invite.key }),
+      ...(device?.admission && device.seq !== null && { admitted: device.seq }),
     };
   }
 
@@ -269,7 +269,7 @@ export class Members {
   }
 
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */
-  expectVoters(): void {
+  resetVoterBackoff(): void {
     this.#deps.network.connections?.resetBackoff(this.#neededVoters);
   }
 }

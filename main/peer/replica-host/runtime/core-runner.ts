@@ -46,7 +46,7 @@ export class CoreRunner {
     this.#store = store;
     this.#metadata = metadata;
     this.#handlers = handlers;
-    for (const known of store.stored.durable?.known ?? []) this.#know(known);
+    for (const known of store.stored.durable?.known ?? []) this.#trackPeer(known);
   }
 
   /** Null until the group is known. */
@@ -76,7 +76,7 @@ export class CoreRunner {
     return known?.bound === true && known.member.id === id;
   }
 
-  #know(peer: KnownPeer): void {
+  #trackPeer(peer: KnownPeer): void {
     this.#known.set(peer.member.key, peer);
   }
 
@@ -139,7 +139,7 @@ export class CoreRunner {
 
   #persist({ status, write }: Ready): void {
     if (write !== null) {
-      for (const op of write.ops) if (op.kind === 'know') this.#know(op.peer);
+      for (const op of write.ops) if (op.kind === 'know') this.#trackPeer(op.peer);
       this.#store.write(write);
       this.#lastWrite = write.number;
       if (write.urgent) this.#lastUrgentWrite = write.number;

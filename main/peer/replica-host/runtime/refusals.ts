@@ -33,7 +33,7 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
 };
 
 /** Codes that mean that the joining peer's invite is invalid. */
-const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
+const INVALID_INVITE: ReadonlySet<RefusalCode> = new Set([
   'NOT_INVITED',
   'INVITE_EXPIRED',
   'INVITE_REVOKED',
@@ -44,9 +44,9 @@ const INVITE_FAILS: ReadonlySet<RefusalCode> = new Set([
  * Refusal codes about which a single member may be wrong, because its log is behind or its clock is off. The joining peer tries
  * other members first.
  */
-const UNSURE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
+const INCONCLUSIVE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
-/** An {@link UNSURE} refusal becomes fatal once every member that answers has refused this peer for this long. */
+/** An {@link INCONCLUSIVE} refusal becomes fatal once every member that answers has refused this peer for this long. */
 const UNANIMOUS_MS = 60_000;
 
 const OLD_COPY: PeerError = {
@@ -102,15 +102,15 @@ export function fatalErrorFor(
 ): PeerError | null {
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
-  const isBelieved = by === 'them' && proven && (isTrusted || (joining && seed));
-  if (code === 'ID_IN_USE' && isBelieved) return fatalError(code);
-  if (code === 'ROLLED_BACK' && isBelieved) return OLD_COPY;
+  const isCredible = by === 'them' && proven && (isTrusted || (joining && seed));
+  if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
+  if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
   // While the id is unbound, a voter set may still give it to this peer.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
-  if (losesId && isBelieved) return fatalError('ID_TAKEN');
+  if (losesId && isCredible) return fatalError('ID_TAKEN');
   // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
-  const isSure = isBelieved && (isUnanimous || !UNSURE.has(code));
-  if (joining && INVITE_FAILS.has(code) && (isInviteInvalid || isSure))
+  const isConclusive = isCredible && (isUnanimous || !INCONCLUSIVE.has(code));
+  if (joining && INVALID_INVITE.has(code) && (isInviteInvalid || isConclusive))
     return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };
@@ -141,8 +141,8 @@ export function versionError({
 
 /** `detail` must be a local text: what the other side sends is never shown. */
 export function fatalError(code: FatalCode, detail: string | null = null): PeerError {
-  const words = MESSAGES[code as RefusalCode] ?? null;
-  const message = words !== null && detail !== null ? `${words} (${detail})` : (words ?? detail);
+  const text = MESSAGES[code as RefusalCode] ?? null;
+  const message = text !== null && detail !== null ? `${text} (${detail})` : (text ?? detail);
   return { code, message: message ?? code, fatal: true };
 }
 
@@ -175,12 +175,12 @@ export class Refusals {
     }
     if (refused.code === 'WAIT') this.#refusedSince = null;
     else if (refused.proven) this.#refusedSince ??= monotonicNow();
-    const ending = this.#isEverySeedWrong(refused)
+    const error = this.#isEverySeedWrong(refused)
       ? fatalError('NOT_INVITED')
       : this.#fatalErrorFor(refused);
     const mismatch = versionError(refused);
-    if (ending?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(ending, refused.promised);
-    else if (ending !== null) this.#deps.lifecycle.fail(ending);
+    if (error?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(error, refused.promised);
+    else if (error !== null) this.#deps.lifecycle.fail(error);
     else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
       if (refused.peer !== null)
@@ -200,16 +200,16 @@ export class Refusals {
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
-    const ending = fatalErrorFor(refused, this.#joinStage(), {
+    const error = fatalErrorFor(refused, this.#joinStage(), {
       isTrusted,
       isInviteInvalid,
       isUnanimous,
     });
     const until = this.#deps.checked.invite?.ticket.invite.until;
-    if (ending?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return ending;
+    if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
-    return { ...fatalError(ending.code, `it ended at ${about}`), about };
+    return { ...fatalError(error.code, `it ended at ${about}`), about };
   }
 
   /**
