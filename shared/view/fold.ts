@@ -19,7 +19,7 @@ import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
-/** The fold's accumulator. Plain data, so that it can be stored as JSON. */
+/** The fold's accumulator. It is stored in `view.db` as JSON, so renaming a key needs a new view version. */
 export interface ViewState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
@@ -36,13 +36,13 @@ export interface ViewState {
   readonly people: Readonly<Record<PersonKey, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
-  /** Topic assignments whose message has not been folded yet, by the device that wrote them. `filings` is a stored key. */
+  /** Topic assignments whose message has not been folded yet, by the device that wrote them. */
   readonly filings: Readonly<TopicAssignments>;
 }
 
 interface KnownPerson {
   readonly name: string;
-  /** The member has set this name, which overrides the name in voter sets. */
+  /** `name` comes from a `member-name` record, which overrides the name in voter sets. */
   readonly hasSaid: boolean;
   /** The member has been in a voter set. */
   readonly hasJoined: boolean;
@@ -99,7 +99,7 @@ export const NOTHING_DECIDED: Decisions = {
   deviceOnlyDepartures: new Set(),
 };
 
-/** Folds the entries that follow `before.seq`. `decided` must cover all of them. */
+/** Folds the entries that follow `before.seq`. The roster's `decisions` must cover all of them. */
 export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
@@ -107,7 +107,7 @@ export function foldEntries(
   decisions = NOTHING_DECIDED,
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
-  // One copy per batch: a member can invent any number of people, and a copy per entry would take minutes.
+  // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
   let state: BatchState = {
     ...before,
     people: { ...before.people },
@@ -168,7 +168,7 @@ function foldMessage(
   const topic = topicOf(state.filings, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
-  // A retired device's key may be a thief's, so its signature proves nothing any more.
+  // A retired device's key may be stolen, so its records count as unsigned.
   const isRetired = isRetiredAt(decisions, signed.author, signed.seq);
   const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : isSigned);
   switch (payload.kind) {

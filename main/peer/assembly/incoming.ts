@@ -90,7 +90,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
 function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
   const { access, core, group, members, network } = deps;
   if (exceedsReplyQueue(network, from, message)) return;
-  // The replica knows nothing of invites. A joining peer repeats its JOIN, so it gets its vote once its admission is committed.
+  // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
   if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
   const wasNeverVoter = group.wasNeverVoter(key);
   if (wasNeverVoter && core.replica?.acceptsFrom(from, message) === false) return;

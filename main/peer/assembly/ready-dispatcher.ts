@@ -130,8 +130,7 @@ export class ReadyDispatcher {
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
       for (const entry of entries) members.applyVoters(entry);
     }
-    // This device's edits are replayed before the control records, so that replaying a deletion finds the edits of the deleted
-    // message that were never deleted with it.
+    // This device's edits are replayed before deletions, so that a deletion can clean up its message's orphaned edits.
     for await (const edits of history.all({ additionsBy: group.self }, commitIndex)) {
       for (const edit of edits) additions.track(edit);
     }

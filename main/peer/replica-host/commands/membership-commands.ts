@@ -56,13 +56,13 @@ export const STILL_JOINING: PeerError = {
   fatal: false,
 };
 
-/** An acting admin after a fork can't remove or demote the earlier admins: `shared/record/admins.ts`. */
-const EARLIER_ADMIN_REFUSAL = {
+/** A member that became an admin by a fork can't remove or demote earlier admins: `shared/record/admins.ts`. */
+const EARLIER_ADMIN_REJECTION = {
   reason: 'earlier-admin',
   message: 'they were an admin before the group went on, and you only stand in: ask another admin',
 } as const;
 
-const DIRECT_CHAT_REFUSAL = 'this is a chat of two: nobody else can be invited';
+const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited';
 
 export interface MembershipCommandsDeps {
   readonly clocks: Pick<ClockMonitor, 'check'>;
@@ -80,7 +80,7 @@ interface Removal {
   readonly revokesInvites?: boolean | undefined;
 }
 
-/** Commands resolve when their record is durable or refused. The `accepted` event echoes its `correlationId`. */
+/** Commands resolve when their record is durable or rejected. The `accepted` event echoes its `correlationId`. */
 export class MembershipCommands implements MembershipHandlers {
   readonly #deps: MembershipCommandsDeps;
 
@@ -88,10 +88,10 @@ export class MembershipCommands implements MembershipHandlers {
     this.#deps = deps;
   }
 
-  /** Resolves once the invite's record is durable, or with the refusal. */
+  /** Resolves once the invite's record is durable, or with the rejection. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clocks, group, identity, network, outbox } = this.#deps;
-    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
+    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
     if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
@@ -155,7 +155,7 @@ export class MembershipCommands implements MembershipHandlers {
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
-    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REFUSAL);
+    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const [admission, listening] = [group.admission, network.listening];
     if (admission === null || listening === null)
@@ -178,7 +178,7 @@ export class MembershipCommands implements MembershipHandlers {
       return badCommandAsync('nobody can remove themselves: leave the group');
     }
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
-    if (!this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
+    if (!this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REJECTION);
     const devices = group.roster?.devicesOf(who) ?? [];
     if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommandAsync({
@@ -218,7 +218,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.isSelf(who)) {
       return badCommandAsync('only another admin can take that from you');
     }
-    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REFUSAL);
+    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REJECTION);
     return outbox.send(
       APPOINTMENT,
       encodeAppointment({ who: group.personOf(who), isAdmin }),

@@ -133,7 +133,7 @@ export class MessageCommands implements MessageHandlers {
     return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
   }
 
-  /** Enqueues the next message's topic assignment, unless that message is rejected. */
+  /** A message's topic is a separate record that precedes it. Enqueues that record if the message is valid. */
   #enqueueTopicAssignmentFor(checked: EncodeResult, topic: MessageContext['topic']): EncodeResult {
     const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
     return assigned.ok ? checked : assigned;
@@ -199,7 +199,7 @@ export class MessageCommands implements MessageHandlers {
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
-    // A queued link preview has no id until it is flushed.
+    // Gives queued link previews their ids, so that outdated ones can be deleted below.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(
       EDIT,
@@ -263,7 +263,7 @@ export class MessageCommands implements MessageHandlers {
     return ok({ type: REFERRING_TEXT, content });
   }
 
-  /** Validates a text that stands alone, and so must not be empty. */
+  /** Unlike a caption, a text must not be empty. */
   #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
     if (text !== '') return this.#checkedText(text);
     return badCommand('there is no text in it');

@@ -19,7 +19,7 @@ import type { RecordRequest, SignedSubmission } from '../../record/record-writer
 import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 
 export interface SendRequest {
-  /** Returned with the answer. */
+  /** Echoed in the `accepted` or `error` event. */
   readonly correlationId: unknown;
   /** Receives the outcome. If null, a rejection is emitted as an error event instead. */
   readonly settle: ((outcome: SendOutcome) => void) | null;
@@ -30,7 +30,7 @@ export interface SendRequest {
 export interface OutboxHandlers {
   /** True once the peer is leaving or closed. */
   readonly isEnding: () => boolean;
-  /** A request was queued, so {@link Outbox.flush} is due. */
+  /** Must schedule a call of {@link Outbox.flush}. */
   readonly onQueued: () => void;
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;

@@ -52,7 +52,7 @@ export class OwnAdditions {
   readonly #deps: OwnAdditionsDeps;
   /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
-  /** Messages that the user has deleted since the start, or before it with a deletion that is still pending. */
+  /** Messages that the user has deleted in this process, or whose deletion was pending at startup. */
   readonly #deleted = new Set<MessageId>();
 
   constructor(deps: OwnAdditionsDeps) {
@@ -163,8 +163,8 @@ export class OwnAdditions {
   }
 
   /**
-   * Call for every arriving message, by any member. A peer restored from a backup receives this way the edits that it wrote after
-   * the backup, perhaps only after the user has deleted their message. Such edits are deleted now.
+   * Call for every arriving message. After a restore from a backup, this peer may receive its own edits of a message that is
+   * already deleted. They are deleted here.
    */
   apply(message: Message): void {
     const { author, body } = message;

@@ -27,8 +27,8 @@ export interface AccessEnforcerDeps {
 }
 
 /**
- * The error for a linked device that the log assigns to another person than its device link named. Either a dishonest admitter
- * has recorded this key with an invite of its own, or the link named the wrong person.
+ * This device was admitted for another person than its device link names: the link is wrong, or a malicious member has admitted
+ * this key with its own invite.
  */
 const NOT_LINKED: PeerError = {
   code: 'NOT_INVITED',
@@ -72,7 +72,7 @@ export class AccessEnforcer {
     if (isChanged) this.enforce();
   }
 
-  /** Checks a committed membership record. If it is an admission that the log has voided, the admitted peer is refused. */
+  /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
   checkAdmission(entry: Entry): void {
     const { group, lifecycle, members } = this.#deps;
     if (
@@ -152,7 +152,7 @@ export class AccessEnforcer {
     core.input({ kind: 'former', keys: former });
   }
 
-  /** Disconnects peers that claimed membership while there was no quorum, if the log has not confirmed it since. */
+  /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   disconnectImpostors(): void {
     const { group, members } = this.#deps;
     const impostors = group.admission?.takeImpostors(monotonicNow()) ?? [];

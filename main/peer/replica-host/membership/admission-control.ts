@@ -1,7 +1,7 @@
 /**
- * Admission control: decides which authenticated peers may connect, and writes the admission records of joining peers.
- * With a quorum the log's order decides, so a single-use invite admits exactly one peer. Without a quorum any member
- * admits provisionally, and the log decides later.
+ * Admission control: decides which authenticated peers may connect, and writes the admission records of joining peers. With a
+ * quorum a peer is accepted once its admission commits, so a single-use invite admits exactly one peer. Without a quorum it is
+ * accepted provisionally, and the admission is validated again when it commits.
  */
 import { hasLearnerFlag } from '../../../../shared/features.ts';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
@@ -162,7 +162,7 @@ export class AdmissionControl {
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
 
-  /** The fork's roots, and the credentials of its maker, whom a member that was offline may never have met. */
+  /** The fork's roots and its creator's credentials: a member that was offline may lack the creator's admission. */
   forkEvidence(): Uint8Array {
     const { roots } = this.#group;
     const credentials = roots.fork === null ? null : this.credentialsOf(roots.fork.by);
@@ -208,14 +208,14 @@ export class AdmissionControl {
     if (removed !== null || this.#roster.isFinalMember(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
-      // The peer has to come back with another id, so its invite is not used up now.
+      // A peer that has to reconnect with another id must not use up its invite now.
       const needsAnotherId = admission !== null && this.#deps.isRefused(peer);
       if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;
     const isOtherFork = theirs !== null && !bytesEqual(theirs, this.#group.id);
-    // A claimed admission at or below the commit index would be in the roster if it were true.
+    // The roster has every admission up to the commit index, so such a claim is false.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
     if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
     const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
@@ -238,7 +238,7 @@ export class AdmissionControl {
     const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
     const at = isVouchedFor ? voucher.sentAt : wallNow();
     const problem = this.#roster.termsProblemWith(first, at);
-    // The peer may have joined before the expiry, which the log will show soon.
+    // The peer may have joined before the expiry; if so, its admission will commit soon.
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#refusalWithoutEvidence(problem);
     return this.#isValidChainTo(who, inviteChain) ? null : NOT_INVITED;
@@ -254,8 +254,8 @@ export class AdmissionControl {
   }
 
   /**
-   * The part of an invite chain that has to be verified: it starts with the last admission on an invite whose maker the roster
-   * knows as entitled to admit. Empty if there is none.
+   * The unverified end of an invite chain: it starts at the last invite whose creator may admit peers according to the roster.
+   * Empty if there is no such invite.
    */
   #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {
     const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isMakerEntitled(invite));
@@ -272,9 +272,8 @@ export class AdmissionControl {
   }
 
   /**
-   * Authorises a peer that claims an admission unknown here. The claim proves nothing, since any old invite is enough to fabricate one.
-   * With a quorum the log decides. Without one, the decision rests on what this peer knows of the invite, and {@link takeImpostors} later
-   * reports the false claims.
+   * Authorises a peer whose claimed admission is not in the roster; any old invite is enough to forge one. With a quorum the peer
+   * must wait for the commit. Without one it is accepted provisionally, and {@link takeImpostors} later reports false claims.
    */
   #authoriseUnconfirmed(
     remote: AuthenticatedPeer,

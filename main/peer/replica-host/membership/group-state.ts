@@ -136,7 +136,7 @@ export class GroupState {
     return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.current.selfId);
   }
 
-  /** Whether `key` has never been a voter. Always false while this peer is joining itself: it can't know yet. */
+  /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
   readonly wasNeverVoter = (key: PeerKey): boolean =>
     (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
 
@@ -250,7 +250,7 @@ export class GroupState {
     );
   }
 
-  /** Stores an invite with which the same user's other peers on this machine join by a seed address alone. */
+  /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
   async saveLocalInvite({ id }: Group): Promise<void> {
     const { identity, inviteStore, log } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));

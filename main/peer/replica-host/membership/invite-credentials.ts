@@ -82,7 +82,7 @@ export class InviteCredentials {
     return this.hasMembershipProof(remote) ? null : NO_MEMBER;
   }
 
-  /** Whether the peer has a valid invite chain from the founder of the sought group. */
+  /** Whether the peer has a valid invite chain from the founder of the group to be joined. */
   hasMembershipProof({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
       return false;

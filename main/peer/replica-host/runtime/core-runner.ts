@@ -14,7 +14,7 @@ import type { MetadataStore } from '../folder-metadata.ts';
 import type { Tracer } from './tracer.ts';
 
 export interface CoreHandlers {
-  /** The last chance to {@link CoreRunner.queue} inputs for this turn. */
+  /** Runs first in a turn; inputs that it queues are part of that turn. */
   readonly beforeTurn: () => void;
   /** Sends the frames of a `Ready` whose write has been queued. */
   readonly send: (ready: Ready) => void;
