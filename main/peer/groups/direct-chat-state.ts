@@ -7,7 +7,7 @@ import type { SettingsStore } from './settings-store.ts';
 
 interface DirectChatStateOptions {
   readonly store: SettingsStore;
-  readonly changed: () => void;
+  readonly onCardChanged: () => void;
   readonly onPartnerLeft: () => void;
 }
 
@@ -32,13 +32,13 @@ export class DirectChatState {
   }
 
   setColours(colours: ChatColours): void {
-    const { changed, store } = this.#options;
+    const { onCardChanged, store } = this.#options;
     const isNew = !isDeepEqual(colours, this.colours);
     const join = store.joins().find(({ ref }) => ref === this.#ref);
     this.#colours = colours;
     store.updateGroupLater(this.#ref, { colours });
     if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
-    if (isNew) changed();
+    if (isNew) onCardChanged();
   }
 
   trackPartnerLeft(): void {

@@ -25,7 +25,7 @@ export interface EventTranslatorOptions {
   /** Emits an event to the windows. */
   readonly emit: (event: GroupEvent) => void;
   /** The group's entry in the group list may have changed. */
-  readonly changed: () => void;
+  readonly onCardChanged: () => void;
 }
 
 /** The parts of `GroupSession` that the events affect. */
@@ -165,7 +165,7 @@ export class EventTranslator {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
     if (newest !== null) this.#options.store.updateGroupLater(this.#group.ref, { activeAt });
-    this.#options.changed();
+    this.#options.onCardChanged();
   }
 }
 

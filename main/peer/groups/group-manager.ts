@@ -34,7 +34,7 @@ export interface GroupListener {
 
 export interface GroupManagerOptions extends Omit<
   GroupSessionOptions,
-  'changed' | 'emit' | 'refused'
+  'emit' | 'onCardChanged' | 'onRefused'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
   readonly forgetInvite: (group: string) => Promise<void>;
@@ -243,8 +243,8 @@ export class GroupManager {
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
-      changed: () => this.changed(),
-      refused: () => {
+      onCardChanged: () => this.changed(),
+      onRefused: () => {
         this.#options.store.forgetJoin(ref);
         for (const listener of this.#listeners) listener.onRefused?.(group);
         this.changed();

@@ -68,7 +68,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   /** Absent or null if this app stays out of every mailbox. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
-  readonly refused: () => void;
+  readonly onRefused: () => void;
 }
 
 /** A stored group, or one that is being started or joined. */
@@ -99,7 +99,7 @@ export class GroupSession implements GroupHandlers {
     this.#events = new EventTranslator(this, options);
     this.directChat = new DirectChatState(ref, {
       store: options.store,
-      changed: options.changed,
+      onCardChanged: options.onCardChanged,
       onPartnerLeft: () => {
         if (this.status !== null) this.#onStatus(this.status);
       },
@@ -113,13 +113,13 @@ export class GroupSession implements GroupHandlers {
         this.presences.read();
         this.readMarkSync.onReadHere();
         options.notifier.onRead(ref);
-        options.changed();
+        options.onCardChanged();
       },
     });
     this.marks = new GroupMarks(ref, {
       store: options.store,
       emit: options.emit,
-      changed: options.changed,
+      onCardChanged: options.onCardChanged,
       markAllRead: () => {
         const seq = this.conversation?.allTopics.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
@@ -131,19 +131,19 @@ export class GroupSession implements GroupHandlers {
       readTo: () => this.#stored()?.readTo ?? 0,
       readPending: () => this.#stored()?.readPending ?? {},
       self: () => this.#self,
-      show: (presence) => this.#peerIfOpen()?.sendPresence(presence),
-      changed: () => this.#emitPresence(),
+      send: (presence) => this.#peerIfOpen()?.sendPresence(presence),
+      onViewChanged: () => this.#emitPresence(),
       known: this.#stored()?.people ?? {},
       remember: (people) => options.store.updateGroupLater(ref, { people }),
     });
     this.traceSharing = new TraceSharing({
       isAllowed: () => options.store.settings().shareProtocol,
-      changed: () => this.#emitPresence(),
+      onSeenByChanged: () => this.#emitPresence(),
     });
     this.mailbox = new GroupMailbox(ref, {
       store: options.store,
       log: options.log,
-      changed: options.changed,
+      onCardChanged: options.onCardChanged,
       supply: options.relaySupply ?? null,
       peer: () => this.peer,
     });
@@ -249,7 +249,7 @@ export class GroupSession implements GroupHandlers {
   /** Stored under the group id in the invite, so that they survive a refused invite and go out with the next. */
   #earlyMessagesFor(invite: string | null): EarlyMessages {
     const key = inviteGroupId(invite) ?? this.ref;
-    return new EarlyMessages(key, this.#options.store, this.#options.changed);
+    return new EarlyMessages(key, this.#options.store, this.#options.onCardChanged);
   }
 
   postGreetings(): void {
@@ -297,7 +297,7 @@ export class GroupSession implements GroupHandlers {
     const opened = await this.#openTo(reach);
     if (opened.ok) {
       this.#options.store.setInviteReach(this.ref, reach);
-      this.#options.changed();
+      this.#options.onCardChanged();
     }
     return opened;
   }
@@ -311,7 +311,7 @@ export class GroupSession implements GroupHandlers {
   /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
   #storeTurnedAway(turnedAway: readonly StoredTurnedAway[]): void {
     this.#options.store.updateGroupNow(this.ref, { turnedAway });
-    this.#options.changed();
+    this.#options.onCardChanged();
   }
 
   #trackTurnedAway({ turnedAway = [] }: PeerStatus): void {
@@ -342,7 +342,7 @@ export class GroupSession implements GroupHandlers {
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
     this.#options.store.setMute(this.ref, { notificationLevel, mutedUntil });
-    this.#options.changed();
+    this.#options.onCardChanged();
     return null;
   }
 
@@ -384,7 +384,8 @@ export class GroupSession implements GroupHandlers {
   }
 
   #createOpener(): GroupOpener {
-    const { notifier, changed, store, log, openPeerHandle, refused, site, emit } = this.#options;
+    const { notifier, onCardChanged, store, log, openPeerHandle, onRefused, site, emit } =
+      this.#options;
     const presence = {
       readTo: () => this.presences.readTo,
       pendingReads: () => this.presences.pendingReads,
@@ -431,9 +432,9 @@ export class GroupSession implements GroupHandlers {
       onWarning: (payload) => emit({ kind: 'error-reported', payload }),
       onPhase: (payload) => {
         emit({ kind: 'phase-changed', payload });
-        changed();
+        onCardChanged();
       },
-      onRefused: refused,
+      onRefused,
       onLeaving: (peer) => this.presences.trackLeaving(peer.status().peers),
     };
     const earlyMessagesFor = (invite: string): EarlyMessages => this.#earlyMessagesFor(invite);
@@ -447,7 +448,7 @@ export class GroupSession implements GroupHandlers {
   #onStatus(reported: PeerStatus): void {
     this.#trackTurnedAway(reported);
     const status = this.directChat.withKnownDeparture(reported);
-    const { changed, store, emit } = this.#options;
+    const { onCardChanged, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;
     this.#status = status;
     if (hasOtherTopics) void this.recountUnread();
@@ -463,7 +464,7 @@ export class GroupSession implements GroupHandlers {
       this.readMarkSync.onStatus(status);
       emit({ kind: 'status-changed', payload: status });
     }
-    changed();
+    onCardChanged();
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
@@ -483,7 +484,7 @@ export class GroupSession implements GroupHandlers {
     peer: PeerHandle,
     known: Pick<ConversationOptions, 'group' | 'onFailed' | 'self'>,
   ): Conversation {
-    const { notifier, changed, store, views } = this.#options;
+    const { notifier, onCardChanged, store, views } = this.#options;
     return new Conversation({
       ...known,
       views,
@@ -517,7 +518,7 @@ export class GroupSession implements GroupHandlers {
       },
       onCounted: () => {
         this.readMarkSync.onCounted(() => this.conversation?.unread.total.count ?? 0);
-        changed();
+        onCardChanged();
       },
       onUnread: (message) => this.#events.onUnread(message),
       onListNotice: (notice) => this.#events.onListNotice(notice),

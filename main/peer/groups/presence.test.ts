@@ -17,8 +17,8 @@ test('continuous typing and reading are throttled, and the last frame has the fi
     readTo: () => readTo,
     readPending: () => ({}),
     self: () => null,
-    show: (presence) => shown.push(presence),
-    changed: () => undefined,
+    send: (presence) => shown.push(presence),
+    onViewChanged: () => undefined,
     known: {},
     remember: () => undefined,
   });
@@ -45,8 +45,8 @@ test('a typing indicator expires if its stop frame is lost', () => {
     readTo: () => 0,
     readPending: () => ({}),
     self: () => null,
-    show: () => undefined,
-    changed: () => undefined,
+    send: () => undefined,
+    onViewChanged: () => undefined,
     known: {},
     remember: () => undefined,
   });
@@ -64,8 +64,8 @@ test('the last-seen state of offline members is persisted', () => {
       readTo: () => 0,
       readPending: () => ({}),
       self: () => null,
-      show: () => undefined,
-      changed: () => undefined,
+      send: () => undefined,
+      onViewChanged: () => undefined,
       known: remembered,
       remember: (people) => (remembered = people),
     });
@@ -92,8 +92,8 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
       readTo: () => 0,
       readPending: () => ({}),
       self: () => null,
-      show: () => undefined,
-      changed: () => undefined,
+      send: () => undefined,
+      onViewChanged: () => undefined,
       known: remembered,
       remember: (people) => (remembered = people),
     });
@@ -123,8 +123,8 @@ test('what a leader has committed stays known if it goes before its next heartbe
     readTo: () => 0,
     known: {},
     remember,
-    show: () => undefined,
-    changed: () => undefined,
+    send: () => undefined,
+    onViewChanged: () => undefined,
   });
   presences.trackStoredBy('ben', { seq: 7 });
   presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
@@ -142,9 +142,9 @@ test.each([
     settings: () => ({ ...DEFAULT_SETTINGS, showReading }),
     readTo: () => 0,
     known: {},
-    show: () => undefined,
+    send: () => undefined,
     remember: () => undefined,
-    changed,
+    onViewChanged: changed,
   });
   presences.trackLetter('ben', Date.now() + sent, hasReadMark);
   // Mail arrives in any order.

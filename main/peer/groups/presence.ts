@@ -49,9 +49,9 @@ export interface PresenceTrackerOptions {
   /** The user; null until the peer has started. */
   readonly self: () => PersonKey | null;
   /** Sends a presence frame to the connected peers. */
-  readonly show: (presence: Presence) => void;
+  readonly send: (presence: Presence) => void;
   /** {@link PresenceTracker.view} has changed. */
-  readonly changed: () => void;
+  readonly onViewChanged: () => void;
   /** The state persisted by an earlier run. */
   readonly known: People;
   readonly remember: (people: People) => void;
@@ -124,7 +124,7 @@ export class PresenceTracker {
       this.#update(who, { readTo: presence.seq });
       this.#trackPendingReads(who, presence.pending ?? []);
       this.#options.remember(Object.fromEntries(this.#people));
-      this.#options.changed();
+      this.#options.onViewChanged();
       return;
     }
     if (presence.kind !== 'typing') return;
@@ -136,7 +136,7 @@ export class PresenceTracker {
     } else {
       this.#typing.delete(who);
     }
-    if ((timer === undefined) === presence.isTyping) this.#options.changed();
+    if ((timer === undefined) === presence.isTyping) this.#options.onViewChanged();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
@@ -159,7 +159,7 @@ export class PresenceTracker {
       if (!heard.includes(key) && !before.has(key)) this.trackActivityAt(key, now);
     this.#online = heard;
     this.#options.remember(Object.fromEntries(this.#people));
-    if (gone.length > 0) this.#options.changed();
+    if (gone.length > 0) this.#options.onViewChanged();
   }
 
   /** Records the last-seen times of the connected peers when this app leaves the group. */
@@ -184,7 +184,7 @@ export class PresenceTracker {
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
     this.#update(who, { activeAt });
     this.#options.remember(Object.fromEntries(this.#people));
-    this.#options.changed();
+    this.#options.onViewChanged();
   }
 
   /**
@@ -209,7 +209,7 @@ export class PresenceTracker {
       holds: [...holds, ...fresh].slice(-HOLDS_MAX),
     });
     this.#options.remember(Object.fromEntries(this.#people));
-    this.#options.changed();
+    this.#options.onViewChanged();
   }
 
   /** The read mark never decreases: a message that is final for its reader may still be pending here. */
@@ -229,7 +229,7 @@ export class PresenceTracker {
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
     if (this.#options.settings().showWriting) {
-      this.#options.show({ kind: 'typing', isTyping });
+      this.#options.send({ kind: 'typing', isTyping });
     }
   }
 
@@ -242,7 +242,7 @@ export class PresenceTracker {
   /** Applies changed settings. */
   applySettings(): void {
     this.#sendReadReceipt();
-    this.#options.changed();
+    this.#options.onViewChanged();
   }
 
   #sendReadReceipt(): void {
@@ -253,6 +253,6 @@ export class PresenceTracker {
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#options.show(receipt);
+    this.#options.send(receipt);
   }
 }

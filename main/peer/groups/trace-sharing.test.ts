@@ -22,7 +22,7 @@ function pair() {
   const witnesses: (PeerTraceListener | null)[] = [null, null];
   const allowed = [false, false];
   const apps = keys.map(
-    (_, at) => new TraceSharing({ isAllowed: () => allowed[at] === true, changed }),
+    (_, at) => new TraceSharing({ isAllowed: () => allowed[at] === true, onSeenByChanged }),
   );
   const write = (at: number, text: string): void =>
     witnesses[at]?.([{ at: 0, peer: at + 1, kind: 'writes', id: text, text }]);
@@ -46,7 +46,7 @@ function pair() {
 
 const peer = { connected: true, suspected: false, phi: 0, rttMs: null, commit: 0 };
 
-const changed = (): void => undefined;
+const onSeenByChanged = (): void => undefined;
 
 test('a watching member gets the traces of members who opted in, and they see who is watching', () => {
   const { allowed, apps, write } = pair();

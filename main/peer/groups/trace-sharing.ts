@@ -36,7 +36,7 @@ type Node = Pick<Peer, 'sendPresence' | 'status' | 'setTraceListener'>;
 export interface TraceSharingOptions {
   readonly isAllowed: () => boolean;
   /** {@link TraceSharing.seenBy} has changed. */
-  readonly changed: () => void;
+  readonly onSeenByChanged: () => void;
 }
 
 export class TraceSharing {
@@ -91,7 +91,7 @@ export class TraceSharing {
   /** Applies changed settings. */
   applySettings(): void {
     this.#updateTracing('members');
-    this.#options.changed();
+    this.#options.onSeenByChanged();
   }
 
   /** Handles a member's subscription or batch of events. */
@@ -113,7 +113,7 @@ export class TraceSharing {
     } else this.#members.delete(who);
     if ((timer === undefined) !== isSubscribed) return;
     this.#updateTracing('members');
-    this.#options.changed();
+    this.#options.onSeenByChanged();
   }
 
   /**

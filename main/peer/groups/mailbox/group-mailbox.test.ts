@@ -44,7 +44,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const mailbox = new GroupMailbox('group', {
     supply,
     log: SILENT,
-    changed: () => {},
+    onCardChanged: () => {},
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({
       status: () => status,

@@ -30,7 +30,7 @@ export interface GroupMailboxOptions {
   /** The group's peer, also while it is joining. */
   readonly peer: () => PeerHandle | null;
   /** The group's card may have changed. */
-  readonly changed: () => void;
+  readonly onCardChanged: () => void;
 }
 
 export class GroupMailbox implements MailboxHandlers {
@@ -95,7 +95,7 @@ export class GroupMailbox implements MailboxHandlers {
 
   dismissMailboxOffer(): null {
     this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
-    this.#options.changed();
+    this.#options.onCardChanged();
     return null;
   }
 

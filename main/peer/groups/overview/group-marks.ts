@@ -16,7 +16,7 @@ export interface GroupMarksOptions {
   readonly markAllRead: () => void;
   readonly emit: (event: GroupEvent) => void;
   /** The group's card may have changed. */
-  readonly changed: () => void;
+  readonly onCardChanged: () => void;
 }
 
 export class GroupMarks implements MarkHandlers {
@@ -96,7 +96,7 @@ export class GroupMarks implements MarkHandlers {
 
   #set(marks: GroupChange): void {
     this.#options.store.updateGroupNow(this.#ref, marks);
-    this.#options.changed();
+    this.#options.onCardChanged();
   }
 }
 

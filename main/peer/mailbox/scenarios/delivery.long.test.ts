@@ -179,8 +179,8 @@ test.each([true, false])(
         readTo: () => 0,
         readPending: () => readPending,
         self: () => started.peer?.status().key ?? null,
-        show: (frame) => started.peer?.sendPresence(frame),
-        changed: () => undefined,
+        send: (frame) => started.peer?.sendPresence(frame),
+        onViewChanged: () => undefined,
         known: {},
         remember: () => undefined,
       });
