@@ -1,20 +1,16 @@
-/** Translates one group's message and file events into renderer events, notifications and evidence of members' activity. */
+/** Translates one group's message and file events into renderer events and notifications. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
 import type { PeerEvent, PeerStatus, PendingMessage } from '../../../shared/model.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
-import { memberWithId, selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
-import type { ClockOffsets } from './clock-offsets.ts';
 import type { Conversation, UnreadMessage } from './conversation.ts';
 import type { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { newestMessageOf } from './group-card.ts';
 import type { ContentEvent } from './opening/group-opener.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import type { GroupMarks } from './overview/group-marks.ts';
-import type { PeerHandle } from './peer-handle.ts';
-import type { PresenceTracker } from './presence.ts';
 import type { ReadState } from './reading/read-state.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import type { SettingsStore } from './settings-store.ts';
@@ -32,14 +28,11 @@ export interface EventTranslatorOptions {
 interface SessionParts {
   readonly ref: GroupRef;
   readonly phase: GroupPhase;
-  readonly peer: PeerHandle | null;
   readonly conversation: Conversation | null;
   readonly lastStatus: PeerStatus | null;
   readonly marks: GroupMarks;
-  readonly presences: PresenceTracker;
   readonly readMarkSync: ReadMarkSync;
   readonly readState: ReadState;
-  readonly clockOffsets: ClockOffsets;
 }
 
 export class EventTranslator {
@@ -62,10 +55,6 @@ export class EventTranslator {
       this.#group.readMarkSync.onSentElsewhere();
     }
     conversation?.addFinal(entries);
-    this.#trackAuthors(entries);
-    this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
-    const own = entries.findLast(({ author }) => author === this.#group.lastStatus?.key);
-    if (own !== undefined) this.#trackOrdered({ seq: own.seq });
   }
 
   onEvent(event: Exclude<ContentEvent, { kind: 'status' }>): void {
@@ -89,12 +78,6 @@ export class EventTranslator {
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
-    const { author, id, provisionalSeq } = event.message;
-    if (provisionalSeq !== null) this.#trackAuthors([event.message]);
-    this.#trackLastSeen([event.message]);
-    const status = this.#group.lastStatus;
-    if (provisionalSeq !== null && status !== null && author === selfOf(status))
-      this.#trackOrdered({ ids: [id] });
     const message = this.#group.conversation?.addPending(event.message) ?? null;
     if (this.#group.phase.kind !== 'open' || message === null) return;
     if (this.#group.readMarkSync.isSentElsewhere(message))
@@ -106,35 +89,6 @@ export class EventTranslator {
     const isNewest =
       message.payload.kind === 'text' && message.sentAt > (this.#stored?.activeAt ?? 0);
     this.onActivity(isNewest ? message : null);
-  }
-
-  /** Records that the leader holds the messages that it has ordered, so that their delivery ticks stay when it goes offline. */
-  #trackOrdered(held: Parameters<PresenceTracker['trackStoredBy']>[1]): void {
-    // The last reported status may still name the previous leader.
-    const status = this.#group.phase.kind === 'open' ? this.#group.peer?.status() : undefined;
-    if (status === undefined || status.leader === null || status.leader === status.id) return;
-    // A provisional leader may lack final entries.
-    if (held.seq !== undefined && !status.established) return;
-    const leader = memberWithId(status, status.leader);
-    if (leader) this.#group.presences.trackStoredBy(leader.key, held);
-  }
-
-  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
-  #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
-    const authors = new Set(messages.map(({ author, device }) => device ?? author));
-    const status = this.#group.lastStatus;
-    const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
-    this.#group.presences.trackHeardNow(
-      others.map(({ key }) => key).filter((key) => authors.has(key)),
-    );
-  }
-
-  /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
-  #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
-    const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
-    for (const [device, sentAt] of newest)
-      if (device !== this.#group.lastStatus?.key)
-        this.#group.presences.trackActivityAt(device, sentAt - this.#group.clockOffsets.of(device));
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {

@@ -126,16 +126,7 @@ export class GroupSession implements GroupHandlers {
       },
     });
     this.readMarkSync = this.#createReadMarkSync();
-    this.presences = new PresenceTracker({
-      settings: () => options.store.settings(),
-      readTo: () => this.#stored()?.readTo ?? 0,
-      readPending: () => this.#stored()?.readPending ?? {},
-      self: () => this.#self,
-      send: (presence) => this.#peerIfOpen()?.sendPresence(presence),
-      onViewChanged: () => this.#emitPresence(),
-      known: this.#stored()?.people ?? {},
-      remember: (people) => options.store.updateGroupLater(ref, { people }),
-    });
+    this.presences = this.#createPresenceTracker();
     this.traceSharing = new TraceSharing({
       isAllowed: () => options.store.settings().shareProtocol,
       onSeenByChanged: () => this.#emitPresence(),
@@ -368,6 +359,23 @@ export class GroupSession implements GroupHandlers {
     return this.#status;
   }
 
+  #createPresenceTracker(): PresenceTracker {
+    const { store } = this.#options;
+    return new PresenceTracker({
+      settings: () => store.settings(),
+      readTo: () => this.#stored()?.readTo ?? 0,
+      readPending: () => this.#stored()?.readPending ?? {},
+      self: () => this.#self,
+      lastStatus: () => this.#status,
+      pollStatus: () => this.#peerIfOpen()?.status(),
+      clockOffsetOf: (device) => this.clockOffsets.of(device),
+      send: (presence) => this.#peerIfOpen()?.sendPresence(presence),
+      onViewChanged: () => this.#emitPresence(),
+      known: this.#stored()?.people ?? {},
+      remember: (people) => store.updateGroupLater(this.ref, { people }),
+    });
+  }
+
   #createReadMarkSync(): ReadMarkSync {
     const { notifier, emit } = this.#options;
     return new ReadMarkSync({
@@ -423,12 +431,17 @@ export class GroupSession implements GroupHandlers {
       },
       onFinal: (attempt, entries) => {
         this.#events.onFinal(attempt.conversation, entries);
+        this.presences.trackFinal(entries);
         // The peer emits no event when it has caught up.
         if (this.#isBehind && attempt.peer !== null)
           this.#isBehind = isBehind(attempt.peer.status());
       },
-      onEvent: (event) =>
-        event.kind === 'status' ? this.#onStatus(event.status) : this.#events.onEvent(event),
+      onEvent: (event) => {
+        if (event.kind === 'accepted' || event.kind === 'pending')
+          this.presences.trackPending(event.message);
+        if (event.kind === 'status') this.#onStatus(event.status);
+        else this.#events.onEvent(event);
+      },
       onWarning: (payload) => emit({ kind: 'error-reported', payload }),
       onPhase: (payload) => {
         emit({ kind: 'phase-changed', payload });

@@ -8,16 +8,20 @@ import {
   isLive,
   type MessageId,
   type PeerKey,
+  type PeerStatus,
   type PeerView,
+  type PendingMessage,
   type PersonKey,
   type Seq,
 } from '../../../shared/model.ts';
+import { memberWithId, selfOf } from '../../../shared/persons.ts';
 import {
   lastReadOf,
   type PendingReads,
   pendingReadsOf,
 } from '../../../shared/protocol/pending-reads.ts';
 import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
 import type { LastKnownMember } from './settings-schema.ts';
 
@@ -38,6 +42,8 @@ type Presence = Exclude<AnyPresence, TracePresence>;
 
 type People = Readonly<Record<PeerKey, LastKnownMember>>;
 
+type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
+
 const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
 
 export interface PresenceTrackerOptions {
@@ -48,6 +54,10 @@ export interface PresenceTrackerOptions {
   readonly readPending: () => Readonly<Record<PersonKey, MessageId>>;
   /** The user; null until the peer has started. */
   readonly self: () => PersonKey | null;
+  readonly lastStatus: () => PeerStatus | null;
+  /** The peer's current status; undefined unless the group is open. */
+  readonly pollStatus: () => PeerStatus | undefined;
+  readonly clockOffsetOf: (device: PeerKey) => number;
   /** Sends a presence frame to the connected peers. */
   readonly send: (presence: Presence) => void;
   /** {@link PresenceTracker.view} has changed. */
@@ -168,6 +178,49 @@ export class PresenceTracker {
     this.updateOnline([]);
   }
 
+  trackFinal(entries: readonly Entry[]): void {
+    this.#trackAuthors(entries);
+    this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
+    const own = entries.findLast(({ author }) => author === this.#options.lastStatus()?.key);
+    if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
+  }
+
+  trackPending(message: PendingMessage): void {
+    const isOrdered = message.provisionalSeq !== null;
+    if (isOrdered) this.#trackAuthors([message]);
+    this.#trackLastSeen([message]);
+    const status = this.#options.lastStatus();
+    if (isOrdered && status !== null && message.author === selfOf(status))
+      this.#trackStoredByLeader({ ids: [message.id] });
+  }
+
+  /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
+  #trackStoredByLeader(messages: StoredMessages): void {
+    // The last reported status may still name the previous leader.
+    const status = this.#options.pollStatus();
+    if (status === undefined || status.leader === null || status.leader === status.id) return;
+    // A provisional leader may lack final entries.
+    if (messages.seq !== undefined && !status.established) return;
+    const leader = memberWithId(status, status.leader);
+    if (leader) this.trackStoredBy(leader.key, messages);
+  }
+
+  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
+  #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
+    const authors = new Set(messages.map(({ author, device }) => device ?? author));
+    const status = this.#options.lastStatus();
+    const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
+    this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
+  }
+
+  /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
+  #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+    const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
+    for (const [device, sentAt] of newest)
+      if (device !== this.#options.lastStatus()?.key)
+        this.trackActivityAt(device, sentAt - this.#options.clockOffsetOf(device));
+  }
+
   /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
   trackHeardNow(people: Iterable<PeerKey>): void {
     const now = wallNow();
@@ -196,11 +249,7 @@ export class PresenceTracker {
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
-  trackStoredBy(
-    who: PeerKey,
-    held: { readonly ids?: readonly MessageId[]; readonly seq?: Seq },
-  ): void {
-    const { ids = [], seq = 0 } = held;
+  trackStoredBy(who: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
     const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
     if (fresh.length === 0 && seq <= storedTo) return;
