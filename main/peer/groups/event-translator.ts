@@ -30,6 +30,7 @@ interface SessionParts {
   readonly phase: GroupPhase;
   readonly conversation: Conversation | null;
   readonly lastStatus: PeerStatus | null;
+  readonly stored: GroupSettings | null;
   readonly marks: GroupMarks;
   readonly readMarkSync: ReadMarkSync;
   readonly readState: ReadState;
@@ -42,10 +43,6 @@ export class EventTranslator {
   constructor(group: SessionParts, options: EventTranslatorOptions) {
     this.#group = group;
     this.#options = options;
-  }
-
-  get #stored(): GroupSettings | null {
-    return this.#options.store.group(this.#group.ref);
   }
 
   onFinal(conversation: Conversation | null, entries: readonly Entry[]): void {
@@ -87,13 +84,13 @@ export class EventTranslator {
     if (event.kind === 'accepted' && message.payload.kind === 'text') this.#group.marks.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
     const isNewest =
-      message.payload.kind === 'text' && message.sentAt > (this.#stored?.activeAt ?? 0);
+      message.payload.kind === 'text' && message.sentAt > (this.#group.stored?.activeAt ?? 0);
     this.onActivity(isNewest ? message : null);
   }
 
   onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {
     const summary = newestMessageOf(unread, this.#group.lastStatus);
-    const stored = this.#stored;
+    const { stored } = this.#group;
     if (summary === null || stored === null) return;
     this.#group.marks.onReceived({ isMention });
     this.#options.notifier.onMessage({
@@ -110,7 +107,7 @@ export class EventTranslator {
   }
 
   onListNotice(notice: ListNotice): void {
-    const stored = this.#stored;
+    const { stored } = this.#group;
     if (stored !== null) this.#options.notifier.onListNotice(notificationFieldsOf(stored), notice);
     this.#options.emit({ kind: 'list-notice', payload: notice });
   }

@@ -4,7 +4,9 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
+import { isLoopbackHost } from '../addresses.ts';
 import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
@@ -17,7 +19,7 @@ import {
 } from './opening/opening.ts';
 import { compareInList } from './overview/group-marks.ts';
 import type { GroupSettings, StoredJoin } from './settings-schema.ts';
-import type { UnreplicatedCounts } from './unreplicated.ts';
+import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {
@@ -95,9 +97,8 @@ export class GroupManager {
     return this.list()
       .map((group) => ({
         name: group.card().name,
-        messages: group.unreplicatedMessages,
+        ...unreplicatedMessagesOf(group),
         files: group.unreplicatedFiles,
-        ...(group.sendsMail && { isByMail: true }),
       }))
       .filter(({ files, messages }) => files + messages > 0);
   }
@@ -117,7 +118,7 @@ export class GroupManager {
 
   /** The groups with valid invites whose holders no other peer could admit if this app quit. */
   get groupsWithoutOtherAdmitter(): readonly GroupSession[] {
-    return this.list().filter(({ isOnlyAdmitter }) => isOnlyAdmitter);
+    return this.list().filter(isOnlyAdmitter);
   }
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
@@ -252,4 +253,12 @@ export class GroupManager {
     });
     return group;
   }
+}
+
+function isOnlyAdmitter(group: GroupSession): boolean {
+  const { open, phase, status } = group;
+  if (phase.kind !== 'open' || group.hasMembershipEnded || group.hasConnectedPeer) return false;
+  if (usesMailbox(status)) return false;
+  const isUnreachable = isLoopbackHost(phase.self) && status?.anywhere === 'off';
+  return !isUnreachable && (open?.invites.getInvites() ?? []).length > 0;
 }

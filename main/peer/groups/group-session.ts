@@ -14,7 +14,6 @@ import type {
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupHandlers, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { hasMailRecipients, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import {
   isLive,
   type PeerKey,
@@ -53,7 +52,7 @@ import { ReadState } from './reading/read-state.ts';
 import type { TopicReadState } from './reading/unread-tracker.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
-import { countUnreplicated, hasRecipients } from './unreplicated.ts';
+import { hasRecipients } from './unreplicated.ts';
 import { OpenGroup } from './open/open-group.ts';
 import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
@@ -169,39 +168,13 @@ export class GroupSession implements GroupHandlers {
 
   /** Whether another member is connected and not suspected. */
   get hasConnectedPeer(): boolean {
-    const peers = this.#peerIfOpen()?.status().peers ?? [];
+    const peers = this.peerIfOpen?.status().peers ?? [];
     return peers.some(isLive);
-  }
-
-  /** Whether there are valid invites whose holders only this peer could admit right now. */
-  get isOnlyAdmitter(): boolean {
-    if (this.phase.kind !== 'open' || this.hasMembershipEnded || this.hasConnectedPeer)
-      return false;
-    if (usesMailbox(this.#status)) return false;
-    const isUnreachable = isLoopbackHost(this.phase.self) && this.#status?.anywhere === 'off';
-    return !isUnreachable && (this.open?.invites.getInvites() ?? []).length > 0;
-  }
-
-  /** Whether the mailbox can deliver the user's messages to some other member. */
-  get sendsMail(): boolean {
-    const status = this.#peerIfOpen()?.status();
-    return status !== undefined && hasMailRecipients(status);
-  }
-
-  /** How many of the user's messages no other peer has yet. With a mailbox: how many are not posted yet. */
-  get unreplicatedMessages(): number {
-    const status = this.#peerIfOpen()?.status();
-    const conversation = this.conversation;
-    if (status === undefined || conversation === null) return 0;
-    if (hasMailRecipients(status)) return status.mailbox?.unposted ?? 0;
-    const { allTopics, pending } = conversation;
-    const people = Object.values(this.#stored()?.people ?? {});
-    return countUnreplicated({ status, pending, rows: allTopics.rows, people });
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
   get unreplicatedFiles(): number {
-    const peer = this.#peerIfOpen();
+    const peer = this.peerIfOpen;
     return peer !== null && hasRecipients(peer.status())
       ? peer.latestInstance.files.undelivered
       : 0;
@@ -215,14 +188,14 @@ export class GroupSession implements GroupHandlers {
     const isRemoved = this.#status !== null && ownMemberOf(this.#status)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isRemoved || this.#stored()?.diverged === true;
+    return isRefused || isRemoved || this.stored?.diverged === true;
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      stored: this.#stored(),
+      stored: this.stored,
       colours: this.directChat.colours,
       status: this.#status,
       conversation: this.conversation,
@@ -243,10 +216,6 @@ export class GroupSession implements GroupHandlers {
     return new EarlyMessages(key, this.#options.store, this.#options.onCardChanged);
   }
 
-  postGreetings(): void {
-    this.peer?.latestInstance.mailbox.postGreetings();
-  }
-
   /** Counts the unread messages now, so that the next snapshot is right about them. */
   async recountUnread(): Promise<void> {
     await this.conversation?.unread.recount();
@@ -256,7 +225,7 @@ export class GroupSession implements GroupHandlers {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.conversation : null;
-    const deliveries = this.#peerIfOpen()?.latestInstance.mailbox.deliveries() ?? [];
+    const deliveries = this.peerIfOpen?.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.marks;
     return {
       phase: this.phase,
@@ -265,7 +234,7 @@ export class GroupSession implements GroupHandlers {
       pending: conversation?.pending ?? [],
       presence: this.#presence,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.#stored()?.verifiedKeys ?? [],
+      verifiedKeys: this.stored?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread.inView ?? null,
     };
@@ -294,7 +263,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {
-    const stored = this.#stored()?.turnedAway ?? [];
+    const stored = this.stored?.turnedAway ?? [];
     this.#storeTurnedAway(stored.map((one) => (one.state === 'new' ? { ...one, state } : one)));
     return null;
   }
@@ -306,7 +275,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   #trackTurnedAway({ turnedAway = [] }: PeerStatus): void {
-    const stored = this.#stored()?.turnedAway ?? [];
+    const stored = this.stored?.turnedAway ?? [];
     const all = withTurnedAway(stored, turnedAway);
     if (all !== stored) this.#storeTurnedAway(all);
   }
@@ -338,11 +307,11 @@ export class GroupSession implements GroupHandlers {
   }
 
   #topicReadState(): TopicReadState {
-    const { muted = [], readIn = {} } = this.#stored() ?? {};
+    const { muted = [], readIn = {} } = this.stored ?? {};
     return { topics: this.#status?.topics?.map(({ id }) => id) ?? [], readIn, muted };
   }
 
-  #stored(): GroupSettings | null {
+  get stored(): GroupSettings | null {
     return this.#options.store.group(this.ref);
   }
 
@@ -350,7 +319,7 @@ export class GroupSession implements GroupHandlers {
     return this.opener.attempt?.conversation ?? null;
   }
 
-  #peerIfOpen(): PeerHandle | null {
+  get peerIfOpen(): PeerHandle | null {
     return this.phase.kind === 'open' ? this.peer : null;
   }
 
@@ -363,15 +332,15 @@ export class GroupSession implements GroupHandlers {
     const { store } = this.#options;
     return new PresenceTracker({
       settings: () => store.settings(),
-      readTo: () => this.#stored()?.readTo ?? 0,
-      readPending: () => this.#stored()?.readPending ?? {},
+      readTo: () => this.stored?.readTo ?? 0,
+      readPending: () => this.stored?.readPending ?? {},
       self: () => this.#self,
       lastStatus: () => this.#status,
-      pollStatus: () => this.#peerIfOpen()?.status(),
+      pollStatus: () => this.peerIfOpen?.status(),
       clockOffsetOf: (device) => this.clockOffsets.of(device),
-      send: (presence) => this.#peerIfOpen()?.sendPresence(presence),
+      send: (presence) => this.peerIfOpen?.sendPresence(presence),
       onViewChanged: () => this.#emitPresence(),
-      known: this.#stored()?.people ?? {},
+      known: this.stored?.people ?? {},
       remember: (people) => store.updateGroupLater(this.ref, { people }),
     });
   }
@@ -381,8 +350,8 @@ export class GroupSession implements GroupHandlers {
     return new ReadMarkSync({
       lastStatus: () => this.#status,
       pollStatus: () => this.peer?.status(),
-      readTo: () => this.#stored()?.readTo ?? 0,
-      send: (seq, to) => this.#peerIfOpen()?.sendPresence({ kind: 'has-read', seq }, to),
+      readTo: () => this.stored?.readTo ?? 0,
+      send: (seq, to) => this.peerIfOpen?.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
         if (unread === 0) notifier.onRead(this.ref, 'elsewhere');
@@ -397,7 +366,7 @@ export class GroupSession implements GroupHandlers {
     const presence = {
       readTo: () => this.presences.readTo,
       pendingReads: () => this.presences.pendingReads,
-      readHere: () => this.#stored()?.readTo ?? 0,
+      readHere: () => this.stored?.readTo ?? 0,
       seen: (who: PeerKey, frame: Presence) => {
         if (frame.kind === 'has-read') this.readMarkSync.onReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
@@ -487,7 +456,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
-    const reported = this.#peerIfOpen()?.status();
+    const reported = this.peerIfOpen?.status();
     const status = reported && this.directChat.withKnownDeparture(reported);
     if (status && this.#statusThrottle.shouldSend(status, this.#status)) this.#onStatus(status);
   }
@@ -504,13 +473,13 @@ export class GroupSession implements GroupHandlers {
       folder: store.folderOf(this.ref),
       wasTruncated: attempt.params.fork !== undefined,
       commit: peer.status().commit,
-      readTo: this.#stored()?.readTo ?? null,
+      readTo: this.stored?.readTo ?? null,
       joined: () => ownMemberOf(peer.status())?.joined ?? null,
-      readPending: this.#stored()?.readPending,
-      sentElsewhere: () => this.#stored()?.lastSentElsewhere,
+      readPending: this.stored?.readPending,
+      sentElsewhere: () => this.stored?.lastSentElsewhere,
       isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
-      activeAt: this.#stored()?.activeAt,
-      joinedAt: () => this.#stored()?.joinedAt ?? wallNow(),
+      activeAt: this.stored?.activeAt,
+      joinedAt: () => this.stored?.joinedAt ?? wallNow(),
       order: () => pendingOrderOf(this.#status ?? peer.status()),
       personOf: (device) => personOf(device, (this.#status ?? peer.status()).members),
       isBehind: () => this.#isBehind,

@@ -1,8 +1,11 @@
-/** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. Pure. */
+/** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
+import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
 import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
-import type { LastKnownMember } from './settings-schema.ts';
+import type { Conversation } from './conversation.ts';
+import type { PeerHandle } from './peer-handle.ts';
+import type { GroupSettings, LastKnownMember } from './settings-schema.ts';
 
 /** Counts of one group's unreplicated messages and files. */
 export interface UnreplicatedCounts {
@@ -30,6 +33,20 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
   );
   const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
   return isAwaited && !isOut;
+}
+
+/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are not posted yet. */
+export function unreplicatedMessagesOf(group: {
+  readonly peerIfOpen: PeerHandle | null;
+  readonly conversation: Conversation | null;
+  readonly stored: GroupSettings | null;
+}): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
+  const status = group.peerIfOpen?.status();
+  if (status === undefined || group.conversation === null) return { messages: 0 };
+  if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
+  const { allTopics, pending } = group.conversation;
+  const people = Object.values(group.stored?.people ?? {});
+  return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
 }
 
 /** Messages written while another peer was connected count as replicated. */

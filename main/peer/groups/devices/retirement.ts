@@ -9,6 +9,7 @@ import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import { wallNow } from '../../clock.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { unreplicatedMessagesOf } from '../unreplicated.ts';
 import type { DeviceStore } from './device-store.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
 import { hasLeftAllGroups, type Membership, type Memberships } from './memberships.ts';
@@ -106,7 +107,8 @@ export class Retirement {
       const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
-      const isAllReplicated = group.unreplicatedMessages + group.unreplicatedFiles === 0;
+      const isAllReplicated =
+        unreplicatedMessagesOf(group).messages + group.unreplicatedFiles === 0;
       if (hasSuccessor && isAllReplicated && group.hasConnectedPeer)
         await this.#deps.manager.leavePermanently(group);
     }

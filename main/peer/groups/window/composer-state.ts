@@ -57,7 +57,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     group?.earlyMessages.add(text);
     this.#options.onEarlyMessagesChanged();
     this.sendEarlyMessages(ref);
-    group?.postGreetings();
+    group?.peer?.latestInstance.mailbox.postGreetings();
     return null;
   }
 
