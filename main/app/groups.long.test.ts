@@ -922,7 +922,7 @@ describe('an open group', () => {
   test('becomes reachable from where the friends are, and stores the choice', async () => {
     const ref = await openGroup();
     const place = (friends: 'here' | 'elsewhere') =>
-      manager.get(ref)?.setInviteReach({ reach: friends });
+      manager.get(ref)?.reachability.setInviteReach({ reach: friends });
     for (const [friends, options] of [
       ['here', { host: '0.0.0.0', anywhere: null }],
       ['elsewhere', { host: '0.0.0.0', anywhere: true }],

@@ -3,17 +3,15 @@
  * status, and answers the requests about the group as a whole. Entries are emitted in order, and never for a cancelled attempt.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type {
   FormError,
   GroupCard,
   GroupPhase,
   GroupRef,
   GroupSnapshot,
-  InviteReach,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { GroupHandlers, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import {
   isLive,
   type PeerKey,
@@ -23,12 +21,11 @@ import {
 } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/result.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
-import { isLoopbackHost } from '../addresses.ts';
 import type { ViewClient } from '../view/views.ts';
 import { ClockOffsets } from './clock-offsets.ts';
 import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
@@ -48,13 +45,14 @@ import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
+import { Reachability } from './reachability.ts';
 import { ReadState } from './reading/read-state.ts';
 import type { TopicReadState } from './reading/unread-tracker.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
+import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients } from './unreplicated.ts';
 import { OpenGroup } from './open/open-group.ts';
-import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 
 export interface GroupSessionOptions extends EventTranslatorOptions {
@@ -71,7 +69,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class GroupSession implements GroupHandlers {
+export class GroupSession {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;
@@ -81,6 +79,8 @@ export class GroupSession implements GroupHandlers {
   readonly traceSharing: TraceSharing;
   readonly mailbox: GroupMailbox;
   readonly directChat: DirectChatState;
+  readonly reachability: Reachability;
+  readonly turnedAway: TurnedAwayList;
   readonly clockOffsets: ClockOffsets;
   readonly #options: GroupSessionOptions;
   readonly #events: EventTranslator;
@@ -95,6 +95,7 @@ export class GroupSession implements GroupHandlers {
     this.ref = ref;
     this.#options = options;
     this.clockOffsets = new ClockOffsets(ref, options.store);
+    this.turnedAway = new TurnedAwayList(ref, options);
     this.#events = new EventTranslator(this, options);
     this.directChat = new DirectChatState(ref, {
       store: options.store,
@@ -104,6 +105,11 @@ export class GroupSession implements GroupHandlers {
       },
     });
     this.opener = this.#createOpener();
+    this.reachability = new Reachability(ref, {
+      ...options,
+      opener: this.opener,
+      lastStatus: () => this.#status,
+    });
     this.readState = new ReadState(ref, {
       store: options.store,
       conversation: () => this.conversation,
@@ -253,53 +259,6 @@ export class GroupSession implements GroupHandlers {
     return this.opener.reopen();
   }
 
-  async setInviteReach({ reach }: GroupArgs<'setInviteReach'>): Promise<Result<null, FormError>> {
-    const opened = await this.#openTo(reach);
-    if (opened.ok) {
-      this.#options.store.setInviteReach(this.ref, reach);
-      this.#options.onCardChanged();
-    }
-    return opened;
-  }
-
-  dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {
-    const stored = this.stored?.turnedAway ?? [];
-    this.#storeTurnedAway(stored.map((one) => (one.state === 'new' ? { ...one, state } : one)));
-    return null;
-  }
-
-  /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
-  #storeTurnedAway(turnedAway: readonly StoredTurnedAway[]): void {
-    this.#options.store.updateGroupNow(this.ref, { turnedAway });
-    this.#options.onCardChanged();
-  }
-
-  #trackTurnedAway({ turnedAway = [] }: PeerStatus): void {
-    const stored = this.stored?.turnedAway ?? [];
-    const all = withTurnedAway(stored, turnedAway);
-    if (all !== stored) this.#storeTurnedAway(all);
-  }
-
-  /** Makes the peer reachable from the local network or the internet, and keeps existing routes. */
-  #openTo(reach: InviteReach): Promise<Result<null, FormError>> {
-    const isUnreachable =
-      reach === 'elsewhere'
-        ? this.#status?.anywhere === 'off'
-        : this.phase.kind === 'open' && isLoopbackHost(this.phase.self);
-    if (!isUnreachable) return Promise.resolve(ok(null));
-    return reach === 'elsewhere'
-      ? this.setNatTraversal({ isOn: true })
-      : this.listenOnAllInterfaces();
-  }
-
-  listenOnAllInterfaces(): Promise<Result<null, FormError>> {
-    return this.opener.reopen({ host: ALL_INTERFACES });
-  }
-
-  setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Result<null, FormError>> {
-    return this.opener.reopen({ anywhere: isOn });
-  }
-
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
     this.#options.store.setMute(this.ref, { notificationLevel, mutedUntil });
     this.#options.onCardChanged();
@@ -428,7 +387,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   #onStatus(reported: PeerStatus): void {
-    this.#trackTurnedAway(reported);
+    this.turnedAway.onStatus(reported);
     const status = this.directChat.withKnownDeparture(reported);
     const { onCardChanged, store, emit } = this.#options;
     const hasOtherTopics = status.topics?.length !== this.#status?.topics?.length;

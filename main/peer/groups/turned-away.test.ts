@@ -24,9 +24,9 @@ test('people who were turned away are stored at once, and shown until they are d
     };
     expect(report('Ben')).toEqual(['Ben']);
     expect(open().group(group.ref).turnedAway).toMatchObject([{ name: 'Ben', state: 'new' }]);
-    group.dismissTurnedAway({ state: 'answered' });
+    group.turnedAway.dismissTurnedAway({ state: 'answered' });
     expect(report('Ben', 'Cleo')).toEqual(['Cleo']);
-    group.dismissTurnedAway({ state: 'muted' });
+    group.turnedAway.dismissTurnedAway({ state: 'muted' });
     expect(report('Ben', 'Cleo', 'Dan')).toBeUndefined();
   } finally {
     await manager.shutDown();

@@ -41,8 +41,19 @@ import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import type { OpenGroup } from '../open/open-group.ts';
 
+const {
+  dismissTurnedAway,
+  listenOnAllInterfaces,
+  setInviteReach,
+  setNatTraversal,
+  ...SESSION_REQUESTS
+} = GROUP_REQUESTS;
+const REACHABILITY_REQUESTS = { listenOnAllInterfaces, setInviteReach, setNatTraversal };
+
 /** A group's handlers. `open` is null unless the group is open. */
-type GroupRequestHandlers = GroupHandlers & {
+type GroupRequestHandlers = Pick<GroupHandlers, keyof typeof SESSION_REQUESTS> & {
+  readonly reachability: Pick<GroupHandlers, keyof typeof REACHABILITY_REQUESTS>;
+  readonly turnedAway: Pick<GroupHandlers, 'dismissTurnedAway'>;
   readonly readState: ReadStateHandlers;
   readonly mailbox: MailboxHandlers;
   readonly marks: MarkHandlers;
@@ -80,7 +91,9 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [RECOVERY_REQUESTS, to((handlers) => handlers.user.recovery)],
   [LISTING_REQUESTS, to((handlers) => handlers.windowSession.listings)],
   [SYSTEM_REQUESTS, to((handlers) => handlers.system)],
-  [GROUP_REQUESTS, inGroup(to((group) => group))],
+  [SESSION_REQUESTS, inGroup(to((group) => group))],
+  [REACHABILITY_REQUESTS, inGroup(to((group) => group.reachability))],
+  [{ dismissTurnedAway }, inGroup(to((group) => group.turnedAway))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
   [MARK_REQUESTS, inGroup(to((group) => group.marks))],
   [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],
