@@ -5,12 +5,16 @@ import type { Answer, GroupArgs, InviteHandlers } from '../../../../shared/ipc/r
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { type InviteView, isInviteUsable } from '../../../../shared/model.ts';
 import { ok } from '../../../../shared/result.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { wallNow } from '../../clock.ts';
-import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
 export interface GroupInvitesOptions {
   readonly peer: PeerHandle;
+  /** See `OpenGroup.run`. */
+  readonly run: (
+    command: (peer: Peer) => Promise<Answer<'makeInvite'>>,
+  ) => Promise<Answer<'makeInvite'>>;
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
 }
@@ -23,7 +27,7 @@ export class GroupInvites implements InviteHandlers {
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.#make(terms);
+    const made = await this.#options.run(({ membership }) => membership.makeInvite(terms));
     return made.ok ? ok(this.#withSiteLink(made.value)) : made;
   }
 
@@ -49,17 +53,13 @@ export class GroupInvites implements InviteHandlers {
 
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async makeSingleUseLink(): Promise<string | null> {
-    const made = await this.#make({ uses: 1, until: wallNow() + DAY_MS });
+    const terms = { uses: 1, until: wallNow() + DAY_MS };
+    const made = await this.#options.run(({ membership }) => membership.makeInvite(terms));
     return made.ok ? made.value.link : null;
   }
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
     return this.#options.peer.latestInstance.membership.rejoinLink();
-  }
-
-  async #make(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const { membership } = await this.#options.peer.whenRunning();
-    return localised(await membership.makeInvite(terms));
   }
 }

@@ -10,7 +10,7 @@ import { KeyVerification, type KeyVerificationOptions } from './key-verification
 import type { PeerHandle } from '../peer-handle.ts';
 
 type OpenGroupOptions = Omit<ConversationQueriesOptions, 'files'> &
-  GroupInvitesOptions &
+  Omit<GroupInvitesOptions, 'run'> &
   KeyVerificationOptions;
 
 export class OpenGroup {
@@ -23,7 +23,7 @@ export class OpenGroup {
   constructor(options: OpenGroupOptions) {
     this.#peer = options.peer;
     this.files = new GroupFiles(options.peer);
-    this.invites = new GroupInvites(options);
+    this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
     this.queries = new ConversationQueries({ ...options, files: this.files });
     this.verification = new KeyVerification(options);
   }
