@@ -4,18 +4,13 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { setAppLanguage } from '../../shared/i18n/texts.ts';
-import type {
-  AppView,
-  DraftTarget,
-  GroupRef,
-  GroupSnapshot,
-  RendererEvent,
-} from '../../shared/ipc/contract.ts';
+import type { AppView, GroupRef, GroupSnapshot, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
+import { createComposerActions } from './composer-actions.ts';
 import {
   finalRowAt,
   isPageComplete,
@@ -24,7 +19,7 @@ import {
   topicFilterOf,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { editOf, lastEditableMessage, messageById, placeOf } from './conversation/references.ts';
+import { messageById, placeOf } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
@@ -32,7 +27,6 @@ import { DraftAttachments } from './files/draft-attachments.ts';
 import { reportReadPosition, reportReadUpTo } from './read-position.ts';
 import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
-import { topicFor } from './topics.ts';
 import { createCommandRunner } from './ui-commands.ts';
 
 /** Maximum number of referenced messages that one `findMessages` request looks up. */
@@ -86,7 +80,8 @@ export function createChatStore(
       void requests.getFile({ message }).then((file) => {
         if (file !== null) apply({ kind: 'file-changed', payload: file });
       }),
-    ...createReferences({ ...requests, bridge }, store, apply, draft.saveDraftTarget),
+    ensureMessageLoaded: createMessageLoader(bridge, store, apply),
+    ...createComposerActions(requests, store, apply, draft.saveDraftTarget),
     scheduleDraftSave: draft.save,
     showRange: loader.showRange,
     retry: feed.refresh,
@@ -142,14 +137,6 @@ function createActions(
       apply({ kind: 'settings-chosen', settings });
       void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
-    sendText: (args) => requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) }),
-    saveListDraft: (key, typed) => {
-      const listDrafts = new Map(store.getState().listDrafts);
-      if (typed === null) listDrafts.delete(key);
-      else listDrafts.set(key, typed);
-      apply({ kind: 'fields-set', listDrafts });
-    },
-    setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
     dismissListNotice: () => apply({ kind: 'fields-set', listNotice: null }),
     setListSearch: (change) =>
       apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
@@ -297,22 +284,13 @@ function whenState(
   });
 }
 
-/** Actions on references between messages. */
-function createReferences(
-  {
-    bridge,
-    deleteMessage,
-  }: { readonly bridge: LockstepBridge } & Pick<IpcRequests, 'deleteMessage'>,
+/** Loads messages that other messages refer to, such as the original of a reply. */
+function createMessageLoader(
+  bridge: LockstepBridge,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
-  saveDraftTarget: (draftTarget: DraftTarget | null) => void,
-): Pick<ChatActions, 'setDraftTarget' | 'deleteMessage' | 'editLast' | 'ensureMessageLoaded'> {
+): ChatActions['ensureMessageLoaded'] {
   const wanted = new Set<MessageId>();
-
-  function setDraftTarget(draftTarget: DraftTarget | null): void {
-    apply({ kind: 'fields-set', draftTarget });
-    saveDraftTarget(draftTarget);
-  }
 
   /** Looks up the messages that one render needs in as few requests as possible. */
   async function load(): Promise<void> {
@@ -326,23 +304,9 @@ function createReferences(
       apply({ kind: 'referenced-loaded', asked: messages, rows });
   }
 
-  return {
-    setDraftTarget,
-    deleteMessage: (args) => {
-      const { draftTarget } = store.getState();
-      // Cancel an edit of this message in the composer.
-      if (draftTarget?.kind === 'edit' && draftTarget.message === args.message)
-        setDraftTarget(null);
-      return deleteMessage(args);
-    },
-    editLast: () => {
-      const last = lastEditableMessage(store.getState());
-      if (last !== null) setDraftTarget(editOf(last));
-    },
-    ensureMessageLoaded: (message) => {
-      if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));
-      wanted.add(message);
-    },
+  return (message) => {
+    if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));
+    wanted.add(message);
   };
 }
 

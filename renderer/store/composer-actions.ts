@@ -1,0 +1,52 @@
+/** The actions that send a text, or change a draft or its reply or edit target. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { DraftTarget } from '../../shared/ipc/contract.ts';
+import type { ChatActions } from './chat-actions.ts';
+import type { ChatState } from './chat-state.ts';
+import { editOf, lastEditableMessage } from './conversation/references.ts';
+import type { ChatEvent } from './reducer.ts';
+import type { IpcRequests } from './requests.ts';
+import { topicFor } from './topics.ts';
+
+export function createComposerActions(
+  requests: IpcRequests,
+  store: StoreApi<ChatState>,
+  apply: (event: ChatEvent) => void,
+  saveDraftTarget: (draftTarget: DraftTarget | null) => void,
+): Pick<
+  ChatActions,
+  | 'deleteMessage'
+  | 'editLast'
+  | 'saveListDraft'
+  | 'sendText'
+  | 'setDraftAddition'
+  | 'setDraftTarget'
+> {
+  function setDraftTarget(draftTarget: DraftTarget | null): void {
+    apply({ kind: 'fields-set', draftTarget });
+    saveDraftTarget(draftTarget);
+  }
+
+  return {
+    sendText: (args) => requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) }),
+    saveListDraft: (key, typed) => {
+      const listDrafts = new Map(store.getState().listDrafts);
+      if (typed === null) listDrafts.delete(key);
+      else listDrafts.set(key, typed);
+      apply({ kind: 'fields-set', listDrafts });
+    },
+    setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
+    setDraftTarget,
+    deleteMessage: (args) => {
+      const { draftTarget } = store.getState();
+      // Cancel an edit of this message in the composer.
+      if (draftTarget?.kind === 'edit' && draftTarget.message === args.message)
+        setDraftTarget(null);
+      return requests.deleteMessage(args);
+    },
+    editLast: () => {
+      const last = lastEditableMessage(store.getState());
+      if (last !== null) setDraftTarget(editOf(last));
+    },
+  };
+}
