@@ -24,7 +24,7 @@ import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
-  /** Some card may have changed. */
+  /** An entry of the group list may have changed. */
   readonly onGroupsChanged: () => void;
   /** A new group could not be opened; its opener has the reason. */
   readonly onRefused?: (group: GroupSession) => void;
@@ -116,7 +116,7 @@ export class GroupManager {
     await Promise.all(this.list().map(({ mailbox }) => mailbox.flush()));
   }
 
-  /** The groups with valid invites whose holders no other peer could admit if this app quit. */
+  /** The groups that have valid invites, but no other peer to admit the invitees if this app quits. */
   get groupsWithoutOtherAdmitter(): readonly GroupSession[] {
     return this.list().filter(isOnlyAdmitter);
   }

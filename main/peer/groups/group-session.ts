@@ -62,7 +62,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
-  /** Absent or null if this app stays out of every mailbox. */
+  /** Absent or null if this app uses no mailbox in any group. */
   readonly relaySupply?: GroupMailboxOptions['supply'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onRefused: () => void;
@@ -84,7 +84,7 @@ export class GroupSession {
   readonly clockOffsets: ClockOffsets;
   readonly #options: GroupSessionOptions;
   readonly #events: EventTranslator;
-  /** The user's person; null until the peer is ready. */
+  /** The key that identifies the user across their devices; null until the peer is ready. */
   #self: PersonKey | null = null;
   #status: PeerStatus | null = null;
   readonly #statusThrottle = new StatusPollThrottle();
@@ -172,7 +172,7 @@ export class GroupSession {
     this.#options.emit({ kind: 'presence-changed', payload: this.#presence });
   }
 
-  /** Whether another member is connected and not suspected. */
+  /** Whether another member is connected and not suspected of having failed. */
   get hasConnectedPeer(): boolean {
     const peers = this.peerIfOpen?.status().peers ?? [];
     return peers.some(isLive);
@@ -216,13 +216,13 @@ export class GroupSession {
     return this.#earlyMessagesFor(this.opener.prefill?.invite ?? null);
   }
 
-  /** Stored under the group id in the invite, so that they survive a refused invite and go out with the next. */
+  /** Stored under the group id in the invite, so that if the invite is refused, they are sent after a join with another one. */
   #earlyMessagesFor(invite: string | null): EarlyMessages {
     const key = inviteGroupId(invite) ?? this.ref;
     return new EarlyMessages(key, this.#options.store, this.#options.onCardChanged);
   }
 
-  /** Counts the unread messages now, so that the next snapshot is right about them. */
+  /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
     await this.conversation?.unread.recount();
   }

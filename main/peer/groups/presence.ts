@@ -34,7 +34,7 @@ const RECEIPT_INTERVAL_MS = 1_000;
 /** Granularity of last-seen times: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
 
-/** Most pending messages that are remembered as held by one member. */
+/** Maximum number of pending message ids that are remembered as stored by one member. */
 const HOLDS_MAX = 200;
 
 /** trace-sharing.ts handles the frames about traces. */
@@ -233,7 +233,7 @@ export class PresenceTracker {
   /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
   trackActivityAt(who: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
-    // The end of a connection is recorded anyway.
+    // A connected member's last-seen time is set when it disconnects.
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
     this.#update(who, { activeAt });
     this.#options.remember(Object.fromEntries(this.#people));

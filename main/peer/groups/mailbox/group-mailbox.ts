@@ -23,7 +23,7 @@ const REPLACEMENT_INTERVAL_MS = DAY_MS;
 type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
 
 export interface GroupMailboxOptions {
-  /** Null if this app stays out of every mailbox. */
+  /** Null if this app uses no mailbox in any group. */
   readonly supply: Supply | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
   readonly log: Logger;

@@ -34,7 +34,7 @@ export class GroupInvites implements InviteHandlers {
   getInvites(): Answer<'getInvites'> {
     const now = wallNow();
     const { peer } = this.#options;
-    // With a mailbox, an expired invite still admits for a grace period. It is listed without its link, so that it can be revoked.
+    // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
     return peer.latestInstance.membership
       .invites()
