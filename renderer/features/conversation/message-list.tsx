@@ -515,7 +515,7 @@ function useLoadedRange(
   virtualizer: RowVirtualizer,
   at: {
     readonly band: Band;
-    readonly setBand: (band: Band) => void;
+    readonly setBand: ScrollState['setBand'];
     readonly total: number;
     readonly places: RowIndex;
     readonly jumping: Jump;
@@ -530,7 +530,8 @@ function useLoadedRange(
   useEffect(() => {
     if (!known || places === 0) return;
     const moved = moveBand(band, { first, last }, total);
-    if (moved !== band) setBand(moved);
+    // A jump may have replaced the band between the render and this effect.
+    if (moved !== band) setBand((now) => (now === band ? moved : now));
     if (first > places) return;
     showRange(Math.max(1, first - LOAD_AHEAD), Math.min(places, last + LOAD_AHEAD));
   }, [band, first, known, last, places, setBand, showRange, total]);
