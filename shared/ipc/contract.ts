@@ -334,7 +334,6 @@ export type GroupPhase =
         readonly by: string;
         readonly to: string;
         readonly until?: number;
-        readonly people?: InvitePeople;
       };
       readonly notice: string | null;
       /** Why dialling that address failed; absent until a failure is known. */

@@ -25,7 +25,7 @@ export async function runMailboxCommand(peer: Peer, argument: string): Promise<L
     ];
   }
   const relays = argument === 'off' ? [] : argument.split(/\s+/);
-  return report(peer.mailbox.chooseRelays({ relays }));
+  return report(peer.mailbox.servers.chooseRelays({ relays }));
 }
 
 export class MailboxNotices {

@@ -23,7 +23,7 @@ test('a member who only reads, and one who writes without read receipts, were se
   );
   const [ada, ben, cleo] = apps;
   await meet('Choir', ada, ben, cleo);
-  valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  valueOf(await peerIn(ada, 'Choir').mailbox.servers.chooseRelays({ relays: urls }));
   await until(() => {
     for (const app of apps)
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });

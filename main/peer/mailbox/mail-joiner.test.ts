@@ -33,7 +33,12 @@ function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
       post: async () => ({ storedAt: ['a', 'b'] }),
       statusOf: (url) => ({ state: url === 'c' ? 'unreachable' : 'ok' }),
     },
-    state: { data, machine, changed: vi.fn() },
+    state: {
+      data,
+      machine,
+      scheduleSave: vi.fn(),
+      updateJoin: (to) => Object.assign(data.joining, to),
+    },
     onChange: vi.fn(),
   });
   onTestFinished(() => joiner.close());

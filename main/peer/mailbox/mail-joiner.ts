@@ -17,7 +17,7 @@ import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { PeerNetwork } from '../replica-host/runtime/network.ts';
 import { refusalIdOf, refusalTagOf, rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
-import type { MailData, MailStore } from './mail-store.ts';
+import type { MailStore } from './mail-store.ts';
 import { listsRefusal } from './refusal-notice.ts';
 import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts';
 import { postStamped } from './stamped-post.ts';
@@ -114,12 +114,10 @@ export class MailJoiner {
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.previewReader.whenRead();
     const { joinPushes, state } = this.#deps;
-    const [{ joinPush }, { joining }] = [this.previewReader, state.data];
-    if (!this.#maySendJoinPush || joinPush === null || joining === null) return;
+    const { joinPush } = this.previewReader;
+    if (!this.#maySendJoinPush || joinPush === null) return;
     await (this.#pushing ??= joinPushes.ring(joinPush).then((hasRung) => {
-      if (!hasRung || this.#abort.signal.aborted) return;
-      joining.hasRung = true;
-      state.changed();
+      if (hasRung && !this.#abort.signal.aborted) state.updateJoin({ hasRung });
     }));
   }
 
@@ -147,13 +145,9 @@ export class MailJoiner {
    * Call it when reading the relays has brought no welcome. The request is marked as refused only if `isComplete`: all relays were read.
    */
   trackUnanswered(isComplete: boolean): void {
-    const { state } = this.#deps;
-    const { joining } = state.data;
     this.#isUnanswered = true;
-    if (joining !== null && isComplete && (this.#hasRefusalNotice || this.#hasExpiredUnposted)) {
-      joining.isRefused = true;
-      state.changed();
-    }
+    if (isComplete && (this.#hasRefusalNotice || this.#hasExpiredUnposted))
+      this.#deps.state.updateJoin({ isRefused: true });
     this.#trackChange();
   }
 
@@ -181,10 +175,10 @@ export class MailJoiner {
     if (joining === null || this.#hasExpiredUnposted) return;
     this.#postAlarm.clear();
     greetings.addQueued();
-    await (this.#queuedPost ??= this.#postOnce(joining));
+    await (this.#queuedPost ??= this.#postOnce(joining.relays));
   }
 
-  async #postOnce(joining: NonNullable<MailData['joining']>): Promise<void> {
+  async #postOnce(relays: readonly string[]): Promise<void> {
     const { greetings, invite, keys, network, state } = this.#deps;
     const { key, tag } = rendezvousOf(invite.group, invite.ticket.invite.key);
     let records: readonly Message[] = [];
@@ -203,18 +197,17 @@ export class MailJoiner {
       return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
     };
     const result = await postStamped(this.#deps, {
-      relays: joining.relays,
+      relays,
       priority: () => 'text',
       signal: this.#abort.signal,
       build,
     });
     if (this.#abort.signal.aborted) return;
     const isPosted = result !== null && result.storedAt.length > 0;
-    this.#hasPostFailed = (result?.storedAt.length ?? 0) < Math.min(2, joining.relays.length);
+    this.#hasPostFailed = (result?.storedAt.length ?? 0) < Math.min(2, relays.length);
     this.#postAlarm.set(monotonicNow() + (isPosted ? REPOST_MS : RETRY_MS));
     if (!isPosted) return;
-    joining.requestedAt = wallNow();
-    state.changed();
+    state.updateJoin({ requestedAt: wallNow() });
     if (!this.#hasPostFailed) greetings.markPosted(records.length);
     this.#trackChange();
   }

@@ -55,6 +55,7 @@ export interface MailPosterDeps {
 interface Planned {
   readonly job: Job;
   readonly snapshot: ReplicaSnapshot;
+  readonly relays: readonly RelayView[];
 }
 
 /** A letter whose envelopes are being posted. */
@@ -149,7 +150,7 @@ export class MailPoster {
     for (let isMore = true; isMore && !this.#abort.signal.aborted;) {
       this.#isWoken = false;
       const planned = await this.#plan();
-      isMore = planned !== null && (await this.#post(planned.job));
+      isMore = planned !== null && (await this.#post(planned));
       if (planned !== null && !isMore) this.#isWoken = true;
       this.#deps.onChange();
     }
@@ -162,18 +163,22 @@ export class MailPoster {
     if (event === null || (await relays.holds(relay, event)) !== false) return;
     if (this.#abort.signal.aborted) return;
     state.machine.lost(relay, event);
-    state.changed();
+    state.scheduleSave();
     onChange();
     this.wake();
     await this.#check(relay);
   }
 
-  async #plan(): Promise<Planned | null> {
+  /** A post is planned again once it has taken its tokens. These still count as available, as in its `first` plan. */
+  async #plan(first?: Planned): Promise<Planned | null> {
     const { composer, ringing, roster, state, viewOf } = this.#deps;
     const ringDuty = await ringing.duty();
     const snapshot = roster.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const relays = state.machine.relays.map(viewOf);
+    const relays = state.machine.relays.map(viewOf).map((view) => ({
+      ...view,
+      tokens: first?.relays.find(({ url }) => url === view.url)?.tokens ?? view.tokens,
+    }));
     const job = await composer.decide(snapshot, {
       ringDuty,
       hasBlobNews: this.#deps.blobs.isSectionDue,
@@ -181,13 +186,14 @@ export class MailPoster {
       relays,
     });
     if (this.#abort.signal.aborted) return null;
-    if (job.kind !== 'wait') return { job, snapshot };
+    if (job.kind !== 'wait') return { job, relays, snapshot };
     this.#alarm.set(job.until);
     return null;
   }
 
   /** Posts what is due once these relays have a token. Resolves with whether every one of its envelopes is on a relay. */
-  async #post({ task, relays }: Job): Promise<boolean> {
+  async #post(planned: Planned): Promise<boolean> {
+    const { task, relays } = planned.job;
     const { onStored, roster, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
@@ -204,7 +210,7 @@ export class MailPoster {
           if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.ring();
         },
         build: async () => {
-          built.outgoing ??= await this.#prepare(relays);
+          built.outgoing ??= await this.#prepare(planned);
           return built.outgoing && this.#seal(built.outgoing, events.length);
         },
       });
@@ -217,17 +223,17 @@ export class MailPoster {
     const { outgoing } = built;
     if (outgoing === null) return false;
     const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
-    state.changed();
+    state.scheduleSave();
     if (!isStored) return false;
     this.#deps.blobs.onPosted(outgoing.letter);
     onStored();
     return true;
   }
 
-  async #prepare(relays: readonly string[]): Promise<Outgoing | null> {
+  async #prepare(first: Planned): Promise<Outgoing | null> {
     const { keys, ringing, roster, state } = this.#deps;
-    const planned = await this.#plan();
-    if (planned === null || planned.job.relays.join() !== relays.join()) return null;
+    const planned = await this.#plan(first);
+    if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
     const composed = await this.#compose(planned);
     if (composed === null) {

@@ -109,8 +109,7 @@ export class MailReader {
       letter.fork.length > 0 &&
       group.admission?.forkRefusalFor(letter.group) === null
     ) {
-      state.data.fork = hexOf(letter.fork);
-      state.changed();
+      state.keepForkEvidence(letter.fork);
       forkOffers.receive(letter.fork);
     }
     return false;
@@ -161,10 +160,14 @@ export class MailReader {
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
-    for (const checkpoint of this.#checkpointsIn(letter)) this.#entries.addCheckpoint(checkpoint);
+    for (const { by, hash, seq, signature } of letter.checkpoints)
+      if (core.isBound(by))
+        state.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
+    for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
+      this.#entries.addCheckpoint(checkpoint);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
-    if (welcome?.hasHistory === false) state.data.seen = Math.max(state.data.seen, receipt.commit);
+    if (welcome?.hasHistory === false) state.skipGapTo(receipt.commit);
   }
 
   /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
@@ -187,17 +190,7 @@ export class MailReader {
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
     const end = Math.min(prev.seq + entries.length, final);
     if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
-      data.seen = Math.max(data.seen, end);
-  }
-
-  /** The letter's checkpoints, and those among its records. */
-  #checkpointsIn(letter: Letter): readonly VerifiedCheckpoint[] {
-    const { state } = this.#deps;
-    for (const { by, hash, seq, signature } of letter.checkpoints) {
-      if (seq <= (state.data.checkpoint?.seq ?? 0) || !this.#deps.core.isBound(by)) continue;
-      state.data.checkpoint = { by, seq, hash: hexOf(hash), signature: hexOf(signature) };
-    }
-    return [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))];
+      this.#deps.state.skipGapTo(end);
   }
 
   /** The valid CHECKPOINT records among these. */
@@ -297,10 +290,9 @@ export class MailReader {
       ({ run, sender, sentAt }) =>
         run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,
     );
-    if (isDetached || (isBehind && state.data.receipt !== 'none'))
-      state.machine.requireReceipt('refill');
-    else if (fresh.size > 0) state.machine.requireReceipt('due');
-    state.changed();
+    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.requireReceipt('refill');
+    else if (fresh.size > 0) state.requireReceipt('due');
+    state.scheduleSave();
   }
 }
 

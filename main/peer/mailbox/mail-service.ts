@@ -214,7 +214,7 @@ export class MailService {
     });
     const { joinPushes } = ringing;
     this.#previewPoster = new InvitePreviewPoster({ ...deps, joinPushes, relays, roster, state });
-    this.#signalling = this.#plugSignalling();
+    this.#signalling = this.#startSignalling();
     const joining = { joinPushes, keys, network, relays, state, onChange };
     if (group.current === null && invite !== null)
       this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
@@ -243,7 +243,7 @@ export class MailService {
     return view.state === 'read' && this.#hasUnapplied ? { ...view, state: 'unread' } : view;
   }
 
-  #plugSignalling(): MailSignalling | null {
+  #startSignalling(): MailSignalling | null {
     const { webRtc } = this.#deps.network;
     if (webRtc === null) return null;
     const { relays, roster } = this.#owner;
@@ -275,7 +275,7 @@ export class MailService {
   trackReadMark(): void {
     const { roster, state } = this.#owner;
     const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
-    if (reads !== this.#pendingReads && !roster.hasQuorum) state.machine.requireReceipt('due');
+    if (reads !== this.#pendingReads && !roster.hasQuorum) state.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();
   }
@@ -360,7 +360,7 @@ export class MailService {
     const opened = this.#sealer.open(item.content);
     if (!opened.ok) {
       if (opened.error !== 'not-for-us') return;
-      if (item.tag === null) this.#onLeftOut(item);
+      if (item.tag === null) this.#onUnreadable(item);
       else this.#welcomes.add(item, null);
       return;
     }
@@ -385,23 +385,13 @@ export class MailService {
     if (this.#inbox.push({ ...received, letter }) === BATCH_LETTERS_MAX) void this.#refresh(true);
   }
 
-  /**
-   * Handles a member's envelope that has no box for this device, because the sender did not know its keys yet. Each such envelope makes
-   * this device ask for a refill once.
-   */
-  #onLeftOut({ author, createdAt }: RelayItem): void {
+  /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
+  #onUnreadable({ author, createdAt }: RelayItem): void {
     const { roster, state } = this.#owner;
     const sender = roster.others.find(({ nostr }) => nostr === author);
     const own = this.#deps.members.mail.deviceOf(this.#deps.group.self);
-    if (
-      sender === undefined ||
-      own === null ||
-      createdAt <= Math.max(own.publishedAt, state.data.leftOutAt)
-    )
-      return;
-    state.data.leftOutAt = createdAt;
-    state.machine.requireReceipt('refill');
-    state.changed();
+    if (sender !== undefined && own !== null && createdAt > own.publishedAt)
+      state.trackUnreadableEnvelope(createdAt);
   }
 
   #refresh(isForced = false): Promise<void> {
@@ -432,7 +422,7 @@ export class MailService {
     this.#subscribe();
     if (this.#inbox.length === 0) {
       state.machine.cursors.save();
-      state.changed();
+      state.scheduleSave();
     }
     this.#welcomes.report(this.#relaySubscription.isSynced);
     this.#hasUnapplied = this.#inbox.length > 0;
@@ -520,7 +510,7 @@ export class MailService {
     // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
     // supersede.
     this.renewSubscription();
-    if (own !== null) state.data.joining = null;
+    if (own !== null) state.endJoin();
     else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {
       this.#hasPublishedKeys = true;
       void outbox.trySendAutomatic(
@@ -528,8 +518,7 @@ export class MailService {
         encodeMailKeys(signedMailKeys(this.#keys, network.member)),
       );
     }
-    if (group.current?.roots.fork?.by === group.self && !state.data.hasAnnouncedFork)
-      Object.assign(state.data, { hasAnnouncedFork: true, receipt: 'due' });
+    if (group.current?.roots.fork?.by === group.self) state.announceForkOnce();
     const strangers = roster.others
       .map(({ member }) => member)
       .filter(({ key }) => !core.known.has(key) && !this.#introduced.has(key));
@@ -545,6 +534,6 @@ export class MailService {
     for (const [key, { commit }] of Object.entries(state.data.members)) {
       state.machine.deliveries.received(key, commit, null);
     }
-    state.changed();
+    state.scheduleSave();
   }
 }

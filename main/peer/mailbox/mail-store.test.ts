@@ -47,7 +47,7 @@ test('the file of an older version keeps its choices, and its relays are read an
   const { cursors } = store.machine;
   cursors.watch({ relays: ['relay'], authors: [keyOf(2)], tags: [], invites: [], welcome: null });
   expect(cursors.ask('relay', keyOf(2), 9e11)).toBe(0);
-  store.changed();
+  store.scheduleSave();
   await store.save();
   expect((await MailStore.load(folder, GROUP, SILENT)).data).toEqual(store.data);
 });
@@ -66,7 +66,7 @@ test('a damaged file is replaced also where it is no document, as in a browser',
   expect(store.damage).not.toBeNull();
   // A crash before the first write does not make it a missing one.
   expect((await MailStore.load(folder, GROUP, SILENT)).damage).not.toBeNull();
-  store.changed();
+  store.scheduleSave();
   await store.save();
   expect((await MailStore.load(folder, GROUP, SILENT)).damage).toBeNull();
   writeFileSync(path, 'second');
@@ -79,7 +79,7 @@ test('an unreadable file stays, and is not written', async () => {
   const read = vi.spyOn(files, 'readText').mockRejectedValue(new Error('EIO'));
   onTestFinished(() => read.mockRestore());
   const { folder, store } = await loaded('unread');
-  store.changed();
+  store.scheduleSave();
   await store.save();
   expect(store.damage).not.toBeNull();
   expect(readFileSync(join(folder, 'mailbox.json'), 'utf8')).toBe('unread');

@@ -19,6 +19,7 @@ import {
   type PeerError,
   PEER_KEY,
   type PeerKey,
+  type Seq,
 } from '../../../shared/model.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
@@ -132,7 +133,7 @@ const STATE = v.object({
       hasRung: v.optional(v.literal(true)),
     }),
   ),
-  /** The last invite preview that a relay has stored, by invite. */
+  /** See {@link MailStore.invitePreviews}. */
   teasers: v.optional(v.record(key, v.object({ digest: hex, writtenAt: count })), () => ({})),
   /** The evidence of a fork that a member has announced. */
   fork: hex,
@@ -141,6 +142,7 @@ const STATE = v.object({
 
 type Stored = v.InferOutput<typeof STATE>;
 export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
+type JoinState = NonNullable<MailData['joining']>;
 
 function fresh(
   group: string,
@@ -199,12 +201,15 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
   return { ...stored, members: Object.fromEntries(members), deposits };
 }
 
+/**
+ * Each part of the state has one writer: {@link machine} for the fields of `MailState`, `SubscriptionStore` for the push subscriptions,
+ * file-servers/ for `blobs`, and this class's methods for the rest. The first three rely on a call of {@link scheduleSave}.
+ */
 export class MailStore {
-  /** Mutable; call {@link changed} afterwards, and after a call of the machine. */
-  readonly data: MailData;
   readonly machine: MailMachine;
   /** Set if the file was damaged. The user's settings are lost then, and the caller has to fall back to cautious ones. */
   readonly damage: PeerError | null;
+  readonly #data: MailData;
   /** Null if the file must not be overwritten. */
   readonly #path: string | null;
   readonly #log: Logger;
@@ -216,7 +221,7 @@ export class MailStore {
     this.damage = file.kind === 'damaged' ? file.warning : null;
     this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
     this.#log = log;
-    this.data =
+    this.#data =
       stored?.group === group
         ? migrated(stored)
         : fresh(
@@ -224,8 +229,8 @@ export class MailStore {
             stored ?? { chosen: [], chosenServers: [], isOut: false, subscriptions: {} },
           );
     if (stored !== null && stored.group !== group)
-      this.data.blobs = blobStateAfterFork(stored.blobs);
-    this.machine = new MailMachine(this.data);
+      this.#data.blobs = blobStateAfterFork(stored.blobs);
+    this.machine = new MailMachine(this.#data);
   }
 
   static async load(folder: string, group: Uint8Array, log: Logger): Promise<MailStore> {
@@ -233,10 +238,81 @@ export class MailStore {
     return new MailStore(files.join(folder, FILE), file, hexOf(group), log);
   }
 
+  get data(): Readonly<MailData> {
+    return this.#data;
+  }
+
+  updateSettings(settings: Partial<Pick<MailData, 'chosen' | 'chosenServers' | 'isOut'>>): void {
+    this.#update(settings);
+  }
+
+  /** Keeps the checkpoint unless a newer one is stored. */
+  keepCheckpoint(checkpoint: NonNullable<MailData['checkpoint']>): void {
+    if (checkpoint.seq > (this.#data.checkpoint?.seq ?? 0)) this.#update({ checkpoint });
+  }
+
+  /** This peer follows the log from `seq` on, although it lacks earlier entries. */
+  skipGapTo(seq: Seq): void {
+    this.#update({ seen: Math.max(this.#data.seen, seq) });
+  }
+
+  /** The history up to `commit` has arrived. Letters can bring what is left of the gap. */
+  closeGap(commit: Seq): void {
+    if (this.#data.seen > commit) this.requireReceipt('refill');
+    this.#update({ seen: 0 });
+  }
+
+  requireReceipt(kind: 'due' | 'refill'): void {
+    this.machine.requireReceipt(kind);
+    this.scheduleSave();
+  }
+
+  /** Asks for a refill, once for each envelope that was not sealed for this device. */
+  trackUnreadableEnvelope(createdAt: number): void {
+    if (createdAt <= this.#data.leftOutAt) return;
+    this.#update({ leftOutAt: createdAt });
+    this.requireReceipt('refill');
+  }
+
+  trackQuorum(hasQuorum: boolean): void {
+    if (hasQuorum === (this.#data.withoutQuorumSince === null)) return;
+    this.#update({ withoutQuorumSince: hasQuorum ? null : wallNow() });
+  }
+
+  keepForkEvidence(evidence: Uint8Array): void {
+    this.#update({ fork: hexOf(evidence) });
+  }
+
+  /** Makes one letter due, which tells the other devices of this peer's own fork. */
+  announceForkOnce(): void {
+    if (!this.#data.hasAnnouncedFork) this.#update({ hasAnnouncedFork: true, receipt: 'due' });
+  }
+
+  /** The last invite preview that a relay has stored, by invite. */
+  get invitePreviews(): Readonly<MailData['teasers']> {
+    return this.#data.teasers;
+  }
+
+  setInvitePreview(invite: InviteKey, posted: MailData['teasers'][string] | null): void {
+    if (posted === null) Reflect.deleteProperty(this.#data.teasers, invite);
+    else this.#data.teasers[invite] = posted;
+    this.scheduleSave();
+  }
+
   /** Resumes the request with this invite, or begins one. */
   beginJoin(invite: InviteKey, relays: readonly string[]): void {
-    const resumed = this.data.joining?.invite === invite && this.data.joining;
-    this.data.joining = { requestedAt: 0, ...resumed, invite, relays: [...relays] };
+    const resumed = this.#data.joining?.invite === invite && this.#data.joining;
+    this.#data.joining = { requestedAt: 0, ...resumed, invite, relays: [...relays] };
+  }
+
+  /** Does nothing once the join has ended. */
+  updateJoin(progress: Partial<Pick<JoinState, 'hasRung' | 'isRefused' | 'requestedAt'>>): void {
+    const { joining } = this.#data;
+    if (joining !== null) this.#update({ joining: { ...joining, ...progress } });
+  }
+
+  endJoin(): void {
+    this.#update({ joining: null });
   }
 
   /**
@@ -244,14 +320,19 @@ export class MailStore {
    * the log, only the cursors still name the relays.
    */
   rewind(now: number): void {
-    const relays = Object.keys(this.data.cursors);
+    const relays = Object.keys(this.#data.cursors);
     if (relays.length === 0) return;
-    this.data.joining ??= { relays, requestedAt: now };
-    this.data.cursors = {};
-    this.changed();
+    this.#data.joining ??= { relays, requestedAt: now };
+    this.#data.cursors = {};
+    this.scheduleSave();
   }
 
-  changed(): void {
+  #update(fields: Partial<MailData>): void {
+    Object.assign(this.#data, fields);
+    this.scheduleSave();
+  }
+
+  scheduleSave(): void {
     this.#timer ??= runtime.unref(setTimeout(() => void this.save(), SAVE_MS));
   }
 
@@ -260,7 +341,7 @@ export class MailStore {
     if (this.#timer === null) return this.#writing;
     clearTimeout(this.#timer);
     this.#timer = null;
-    const [path, text] = [this.#path, JSON.stringify(this.data)];
+    const [path, text] = [this.#path, JSON.stringify(this.#data)];
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))

@@ -18,29 +18,14 @@ import {
   type MessageId,
   type PeerError,
   type PeerKey,
-  type SendOutcome,
 } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import {
-  encodeFileServerChoice,
-  FILE_SERVERS_MAX,
-  type FileServerChoice,
-  isFileServerUrl,
-} from '../../../shared/record/file-servers.ts';
-import {
-  encodeCheckpointRecord,
-  encodeMailKeys,
-  encodeRelayChoice,
-  isRelayUrl,
-  type RelayChoice,
-  RELAYS_MAX,
-} from '../../../shared/record/mailbox.ts';
-import { CHECKPOINT, FILE_SERVERS, MAILBOX, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { encodeCheckpointRecord, encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import { CHECKPOINT, MAILBOX_KEY } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import { votersIn } from '../replica-host/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
@@ -48,6 +33,7 @@ import { MailRoster } from './mail-roster.ts';
 import type { MailService, MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import type { OpenRinging } from './ringing.ts';
+import { ServerCommands } from './server-commands.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_MS = 2_000;
@@ -57,6 +43,7 @@ export interface MailboxDeps extends MailServiceDeps {
 }
 
 export class Mailbox {
+  readonly servers: ServerCommands;
   readonly #deps: MailboxDeps;
   readonly #roster: MailRoster;
   #state: MailStore | null = null;
@@ -76,6 +63,7 @@ export class Mailbox {
   constructor(deps: MailboxDeps) {
     this.#deps = deps;
     this.#roster = new MailRoster(deps);
+    this.servers = new ServerCommands(deps, this.#roster);
   }
 
   /** Null while the group does not use the mailbox. */
@@ -88,37 +76,6 @@ export class Mailbox {
     return !this.#deps.members.mail.isEmpty && this.#roster.relays.length > 0;
   }
 
-  /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
-  chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
-    const { group, outbox } = this.#deps;
-    const unique = [...new Set(relays)];
-    if (group.roster?.mayChooseRelays(group.self) !== true)
-      return onlyAdminsCan('choose the relays of the mailbox');
-    if (unique.length > RELAYS_MAX)
-      return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
-    if (!unique.every(isRelayUrl))
-      return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
-    // The consent to the file servers ends with the mailbox.
-    if (unique.length === 0 && this.#roster.fileServers.length > 0)
-      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
-    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
-  }
-
-  /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
-  chooseFileServers({ servers }: FileServerChoice, correlationId?: unknown): Promise<SendOutcome> {
-    const { group, outbox } = this.#deps;
-    const unique = [...new Set(servers)];
-    if (group.roster?.mayChooseRelays(group.self) !== true)
-      return onlyAdminsCan('choose the file servers');
-    if (unique.length > FILE_SERVERS_MAX)
-      return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
-    if (!unique.every(isFileServerUrl))
-      return badCommandAsync(
-        'a file server’s address is like https://files.example.org, in lower case',
-      );
-    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
-  }
-
   /** See `BlobService.reachesAllDevices`. */
   async carriesFile(message: MessageId): Promise<boolean> {
     return (await this.#service?.blobs.reachesAllDevices(message)) === true;
@@ -128,8 +85,7 @@ export class Mailbox {
   async setOptedOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
     const state = await this.#loadState();
     if (state === null || state.data.isOut === isOut) return;
-    state.data.isOut = isOut;
-    state.changed();
+    state.updateSettings({ isOut });
     await state.save();
     await this.#startOrStop();
   }
@@ -257,7 +213,7 @@ export class Mailbox {
   /** Called once the replica has started and the outbox is open. */
   afterStart(): void {
     this.#restoreCheckpoint();
-    this.#applyConfiguredServers();
+    if (this.#state !== null) this.servers.applyOptions(this.#state);
   }
 
   /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
@@ -269,30 +225,6 @@ export class Mailbox {
       kind: 'mail',
       mail: { kind: 'checkpoint', by, seq, hash: bytesOfHex(hash), promised: null, run: null },
     });
-  }
-
-  /** Applies the `choose` lists of the options. */
-  #applyConfiguredServers(): void {
-    const { group, options, outbox } = this.#deps;
-    const state = this.#state;
-    if (state === null || !group.isAdmin) return;
-    const storeIfChanged = (
-      field: 'chosen' | 'chosenServers',
-      urls: readonly string[],
-    ): boolean => {
-      if (urls.length === 0 || state.data[field].join() === urls.join()) return false;
-      state.data[field] = [...urls];
-      state.changed();
-      return true;
-    };
-    const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
-    if (storeIfChanged('chosen', relays) && this.#roster.relays.join() !== relays.join())
-      void outbox.trySendAutomatic(MAILBOX, encodeRelayChoice({ relays }));
-    if (
-      storeIfChanged('chosenServers', servers) &&
-      this.#roster.fileServers.join() !== servers.join()
-    )
-      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }
 
   /** Called after each turn of the replica. */
@@ -309,9 +241,7 @@ export class Mailbox {
       if (entry.kind === 'voters') this.#checkpointNewVoters(entry);
       else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
     }
-    const data = this.#state?.data;
-    if (data !== undefined && status !== null)
-      data.withoutQuorumSince = status.established ? null : (data.withoutQuorumSince ?? wallNow());
+    if (status !== null) this.#state?.trackQuorum(status.established);
     if (status?.stale === true) this.#askForRefill();
     if (service !== null && this.#shouldRun) service.wake();
     else if (!this.#isSwitching) void this.#startOrStop();
@@ -324,8 +254,7 @@ export class Mailbox {
   #askForRefill(): void {
     if (this.#state === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
-    this.#state.machine.requireReceipt('refill');
-    this.#state.changed();
+    this.#state.requireReceipt('refill');
   }
 
   /**
@@ -380,10 +309,11 @@ export class Mailbox {
    */
   #recover(state: MailStore, damage: PeerError): void {
     const { group, lifecycle, members, options } = this.#deps;
-    state.data.isOut = this.isOn && members.mail.deviceOf(group.self) === null;
-    state.data.chosen = [...(options?.choose ?? [])];
-    state.data.chosenServers = [...(options?.fileServers?.choose ?? [])];
-    state.changed();
+    state.updateSettings({
+      isOut: this.isOn && members.mail.deviceOf(group.self) === null,
+      chosen: [...(options?.choose ?? [])],
+      chosenServers: [...(options?.fileServers?.choose ?? [])],
+    });
     lifecycle.emit({ kind: 'error', error: damage });
   }
 
@@ -401,7 +331,7 @@ export class Mailbox {
   async #switchNow(): Promise<void> {
     const state = this.isOn ? await this.#loadState() : this.#state;
     if (state === null || this.#isClosed) return;
-    this.#applyConfiguredServers();
+    this.servers.applyOptions(state);
     if (!this.#takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
     while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)

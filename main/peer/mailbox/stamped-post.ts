@@ -6,7 +6,7 @@ import type { PostRequest, Relays } from '../network/nostr-relays.ts';
 
 export interface StampedPostDeps {
   readonly relays: Pick<Relays, 'post'>;
-  readonly state: Pick<MailStore, 'changed' | 'machine'>;
+  readonly state: Pick<MailStore, 'scheduleSave' | 'machine'>;
 }
 
 export async function postStamped(
@@ -25,7 +25,7 @@ export async function postStamped(
   if (result === null) return null;
   if (result.storedAt.length > 0) {
     state.machine.stored(createdAt);
-    state.changed();
+    state.scheduleSave();
   }
   return { ...result, createdAt };
 }

@@ -8,7 +8,7 @@ function device() {
     group: { roster: { isMember: () => true, removed } },
     identity,
     members: { departed: new Set() },
-    state: { data, changed: vi.fn() },
+    state: { data, scheduleSave: vi.fn() },
   });
   const sign = (subscription) =>
     store.setOwn(subscription) && data.subscriptions[identity.publicKey];

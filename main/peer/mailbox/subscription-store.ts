@@ -14,7 +14,7 @@ export interface SubscriptionStoreDeps {
   readonly group: Pick<GroupState, 'roster'>;
   readonly identity: Identity;
   readonly members: Pick<Members, 'departed'>;
-  readonly state: Pick<MailStore, 'changed' | 'data'>;
+  readonly state: Pick<MailStore, 'scheduleSave' | 'data'>;
 }
 
 export class SubscriptionStore {
@@ -34,7 +34,7 @@ export class SubscriptionStore {
     const unsigned = { owner, content, version: Math.max(wallNow(), (before?.version ?? 0) + 1) };
     const signature = hexOf(identity.sign(subscriptionSignedBytes(unsigned)));
     state.data.subscriptions[owner] = { ...unsigned, signature };
-    state.changed();
+    state.scheduleSave();
     return true;
   }
 
@@ -49,17 +49,16 @@ export class SubscriptionStore {
       if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
       if (!verifySignature(owner, subscriptionSignedBytes(one), bytesOfHex(signature))) continue;
       subscriptions[owner] = one;
-      state.changed();
+      state.scheduleSave();
     }
   }
 
   /** Forgets the subscriptions of former members. */
   prune(): void {
     const { group, members, state } = this.#deps;
-    state.data.subscriptions = Object.fromEntries(
-      Object.entries(state.data.subscriptions).filter(
-        ([owner]) => group.roster?.removed.has(owner) !== true && !members.departed.has(owner),
-      ),
-    );
+    const { subscriptions } = state.data;
+    for (const owner of Object.keys(subscriptions))
+      if (group.roster?.removed.has(owner) === true || members.departed.has(owner))
+        Reflect.deleteProperty(subscriptions, owner);
   }
 }

@@ -18,10 +18,7 @@ import type { WebPushClient } from './web-push-client.ts';
 /** The Web Push topic of join pushes: an undelivered join push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
-export interface JoinPushesDeps extends Pick<
-  SubscribersDeps,
-  'group' | 'mail' | 'members' | 'roster' | 'status'
-> {
+export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'mail' | 'status'> {
   readonly client: Pick<WebPushClient, 'ring'> | null;
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
@@ -30,20 +27,13 @@ export function createJoinPushes({
   client,
   group,
   mail,
-  members,
-  roster,
   status,
   subscribers,
 }: JoinPushesDeps): JoinPushes {
   function willing(device: PeerKey): Subscription | [] {
     const found = subscribers.signedBy(device);
     const isWanted = found?.waiting !== undefined && (found.mutedUntil ?? 0) <= wallNow();
-    return isWanted &&
-      group.roster?.isMember(device) === true &&
-      !members.departed.has(device) &&
-      !roster.isForbiddenBrowser(device)
-      ? found
-      : [];
+    return isWanted ? found : [];
   }
 
   /**

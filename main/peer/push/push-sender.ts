@@ -59,7 +59,7 @@ export interface DirectPush {
 export class PushSender implements Ringing {
   readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
-  readonly #mail: MailData;
+  readonly #mail: Readonly<MailData>;
   readonly #isPageHidden: () => boolean;
   readonly #wakeMailbox: () => void;
   readonly #records: PushRecordTracker;
@@ -86,7 +86,6 @@ export class PushSender implements Ringing {
       ...deps,
       client: this.#client,
       mail,
-      roster,
       subscribers: this.#subscribers,
     });
     const takesPart = (): boolean =>

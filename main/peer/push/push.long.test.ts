@@ -34,8 +34,9 @@ async function startGroup(presence?: PeerOptions['presence']) {
   const folders = new Map([[ada, host.data]]);
   const knows = (reader: Peer, phone: Peer) =>
     subscriptionAt(folders.get(reader), phone.status().key) !== '';
+  const invite = valueOf(await ada.membership.makeInvite({ until: 0, uses: 50 })).link;
   const join = async (id: number, learner: boolean) => {
-    const { data, peer } = await startPeer(id, { invite: await linkOf(ada), learner, mailbox });
+    const { data, peer } = await startPeer(id, { invite, learner, mailbox });
     folders.set(peer, data);
     return peer;
   };
@@ -76,6 +77,8 @@ test('one of two computers notifies the closed pages that want to hear of a mess
   ] as const;
   const ben = await join(2, false);
   await until(async () => {
+    // Six joins in a row use up Ada's rate limit. Unflushed, she would first refill her reserve, which takes 18 s.
+    await ada.mailbox.flush();
     for (const { peer } of [closed, open, quiet, removed]) expect(knows(ben, peer)).toBe(true);
   });
   await withdrawn.peer.push.publish(null);
@@ -107,7 +110,7 @@ test('nothing is pushed while the mailbox is switched off', async () => {
   vi.stubEnv('LOCKSTEP_PUSH', `${off.service.origin},${on.service.origin}`);
   const [silent, rung] = [await off.joinPhone(11), await on.joinPhone(11)];
   await Promise.all([silent.peer.close(), rung.peer.close()]);
-  await finalAt(off.ada, off.ada.mailbox.chooseRelays({ relays: [] }));
+  await finalAt(off.ada, off.ada.mailbox.servers.chooseRelays({ relays: [] }));
   await finalAt(off.ada, off.ada.messages.sendText({ text: 'Unheard' }));
   await finalAt(off.ada, off.ada.messages.sendText({ text: 'Still unheard' }));
   // It is posted after the other group's messages.
@@ -154,8 +157,8 @@ test('a computer that catches up pushes once, and not what a phone has or anothe
   const { ada, joinPhone, person, restart, service, subscribe } = await startGroup();
   const [ben, lena, mia] = [person(1, 'Ben'), person(11, 'Lena'), person(12, 'Mia')];
   const computer = await ben.start({ invite: await linkOf(ada) });
-  const writer = await lena.start({ invite: await linkOf(ada), learner: true });
-  const reader = await subscribe(await mia.start({ invite: await linkOf(ada), learner: true }));
+  const writer = await lena.start({ invite, learner: true });
+  const reader = await subscribe(await mia.start({ invite, learner: true }));
   const sleeper = await joinPhone(13);
   const peers = [ada, computer, writer, reader.peer, sleeper.peer];
   await until(async () => {

@@ -32,23 +32,20 @@ export class Subscribers {
   }
 
   all(): readonly PushSubscriber[] {
-    const { group, mail, members, roster } = this.#deps;
+    const { mail, members } = this.#deps;
     const keys = new Set([
       ...Object.keys(mail.subscriptions),
       ...members.push.all.keys(),
       ...this.requested.keys(),
     ]);
-    const isOther = (key: PeerKey): boolean =>
-      key !== group.self &&
-      group.roster?.isMember(key) === true &&
-      !members.departed.has(key) &&
-      !roster.isForbiddenBrowser(key);
-    return [...keys].filter(isOther).flatMap((key) => {
-      const subscription = this.#subscriptionOf(key);
-      return subscription === null || this.ended.has(subscription)
-        ? []
-        : this.#describe(key, subscription);
-    });
+    return [...keys]
+      .filter((key) => key !== this.#deps.group.self)
+      .flatMap((key) => {
+        const subscription = this.#subscriptionOf(key);
+        return subscription === null || this.ended.has(subscription)
+          ? []
+          : this.#describe(key, subscription);
+      });
   }
 
   /** A device's subscription as letters carry it. */
@@ -56,8 +53,11 @@ export class Subscribers {
     return key in this.#deps.mail.subscriptions ? this.#subscriptionOf(key) : null;
   }
 
+  /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
-    const { mail, members } = this.#deps;
+    const { group, mail, members, roster } = this.#deps;
+    const isMember = group.roster?.isMember(key) === true && !members.departed.has(key);
+    if (!isMember || roster.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? members.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));

@@ -98,7 +98,8 @@ export class LinkOffer {
 
   async #makeLink(peer: Peer, until: number): Promise<Result<string, PeerError>> {
     const { relays } = this.#deps.reach;
-    const chosen = relays.length > 0 ? await peer.mailbox.chooseRelays({ relays }) : ok(null);
+    const chosen =
+      relays.length > 0 ? await peer.mailbox.servers.chooseRelays({ relays }) : ok(null);
     if (!chosen.ok) return chosen;
     const made = await peer.membership.makeInvite({ until, uses: 1 });
     if (!made.ok) return made;

@@ -288,7 +288,9 @@ describe('linking', () => {
     );
     await laptop.startGroup('Choir');
     valueOf(
-      await laptop.group('Choir').open.run(({ mailbox }) => mailbox.chooseRelays({ relays: urls })),
+      await laptop
+        .group('Choir')
+        .open.run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: urls })),
     );
     await laptop.say('Choir', 'Before the link');
     await until(() => expect(laptop.group('Choir').status?.mailbox?.state).toBe('on'));

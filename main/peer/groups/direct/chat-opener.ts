@@ -57,11 +57,11 @@ async function begin(
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
     const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
-    const chosen = await peer.mailbox.chooseRelays({ relays: urls });
+    const chosen = await peer.mailbox.servers.chooseRelays({ relays: urls });
     if (!chosen.ok) return chosen;
     const servers = mailbox.fileServers;
     const copied =
-      servers === undefined ? ok(null) : await peer.mailbox.chooseFileServers({ servers });
+      servers === undefined ? ok(null) : await peer.mailbox.servers.chooseFileServers({ servers });
     if (!copied.ok) return copied;
   }
   return peer.direct.begin({ group: bytesOfHex(via.id), person, name: nameOf(person, via.status) });

@@ -140,7 +140,7 @@ test('a first text counts as sent once its note is in the mailbox, and an ignore
     });
   const [ada, ben] = await Promise.all([open('Ada'), open('Ben')]);
   await meet('Choir', ada, ben);
-  valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  valueOf(await peerIn(ada, 'Choir').mailbox.servers.chooseRelays({ relays: urls }));
   await until(() => {
     for (const app of [ada, ben])
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
@@ -282,10 +282,10 @@ test('with the shared group’s mailbox, two who are never online together get i
     ['Ada', 'Ben'].map((name) => TestApp.open(name, withMail())),
   );
   await meet('Choir', ada, ben);
-  valueOf(await peerIn(ada, 'Choir').mailbox.chooseRelays({ relays: urls }));
+  valueOf(await peerIn(ada, 'Choir').mailbox.servers.chooseRelays({ relays: urls }));
   // The apps don't allow this address, so it is never contacted.
   const servers = [urls[0].replace('ws', 'http')];
-  valueOf(await peerIn(ada, 'Choir').mailbox.chooseFileServers({ servers }));
+  valueOf(await peerIn(ada, 'Choir').mailbox.servers.chooseFileServers({ servers }));
   await until(() => {
     for (const app of [ada, ben])
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });

@@ -21,7 +21,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   );
   await meet('Choir', ada, ...pages);
   const choir = peerIn(ada, 'Choir');
-  valueOf(await choir.mailbox.chooseRelays({ relays: [relay.url] }));
+  valueOf(await choir.mailbox.servers.chooseRelays({ relays: [relay.url] }));
   await until(() => {
     for (const app of [ada, ...pages])
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });

@@ -48,7 +48,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({
       status: () => status,
-      whenRunning: async () => ({ mailbox: { chooseFileServers, chooseRelays } }),
+      whenRunning: async () => ({ mailbox: { servers: { chooseFileServers, chooseRelays } } }),
     }),
   });
   /** Reports the relays' states, and waits for what the app does about them. */

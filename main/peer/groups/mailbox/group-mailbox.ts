@@ -58,14 +58,16 @@ export class GroupMailbox implements MailboxHandlers {
         : await probeOwnServers(own, RELAY_RULES, supply);
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
-    const chosen = await this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: relays.value }));
+    const chosen = await this.#run(({ mailbox }) =>
+      mailbox.servers.chooseRelays({ relays: relays.value }),
+    );
     if (chosen.ok && search !== null) void this.#adopt(search);
     return chosen;
   }
 
   switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
     this.#search = null;
-    return this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: [] }));
+    return this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: [] }));
   }
 
   async chooseFileServers({
@@ -149,7 +151,7 @@ export class GroupMailbox implements MailboxHandlers {
     if (fresh.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
-    const chosen = await this.#run(({ mailbox }) => mailbox.chooseRelays({ relays: next }));
+    const chosen = await this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: next }));
     log.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
@@ -184,7 +186,7 @@ export class GroupMailbox implements MailboxHandlers {
 
   #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {
     this.#search = null;
-    return this.#run(({ mailbox }) => mailbox.chooseFileServers({ servers }));
+    return this.#run(({ mailbox }) => mailbox.servers.chooseFileServers({ servers }));
   }
 
   async #run(

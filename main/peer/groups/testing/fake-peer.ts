@@ -125,7 +125,7 @@ export class FakePeer {
 
 /** The mailbox of a group that does not use one. */
 export const UNUSED_MAILBOX: Peer['mailbox'] = {
-  chooseRelays: async () => ok('01900000-0000-7000-8000-00000000000e'),
+  servers: { chooseRelays: async () => ok('01900000-0000-7000-8000-00000000000e') },
   setOptedOut: async () => {},
   deliveries: () => [],
   probe: async () => [],

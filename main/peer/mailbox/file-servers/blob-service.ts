@@ -92,7 +92,7 @@ export class BlobService implements FileMailer {
       announce: () => {
         this.#news.made++;
         // The fact that a receipt is due is persisted, so the announcement survives a restart.
-        state.machine.requireReceipt('due');
+        state.requireReceipt('due');
       },
       isOwnDevice: (key) => group.isSelf(key),
       isClosed: () => this.#isClosed,
@@ -189,7 +189,7 @@ export class BlobService implements FileMailer {
   #trackHeld(key: PeerKey, ids: readonly number[]): void {
     const device = deviceStateIn(this.#deps.state.data.blobs, key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
-    this.#deps.state.changed();
+    this.#deps.state.scheduleSave();
   }
 
   onFileChanged(): void {
@@ -288,7 +288,7 @@ export class BlobService implements FileMailer {
     const [{ local, sender }, { self }] = [this.#files, this.#context];
     const own = recent.filter(({ author }) => author === self);
     if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
-      this.#deps.state.machine.requireReceipt('due');
+      this.#deps.state.requireReceipt('due');
     this.#had = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;

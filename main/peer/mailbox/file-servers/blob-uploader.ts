@@ -64,7 +64,7 @@ export class BlobUploader {
     await Promise.all(copying);
     if (isClosed()) return false;
     if (copies > 0) upload.checkedAt = wallNow();
-    state.changed();
+    state.scheduleSave();
     return copies > 0 && copies >= this.copiesNeeded;
   }
 
@@ -81,7 +81,7 @@ export class BlobUploader {
       const result = sent === 'present' ? 'keeps' : await client.readBack(server, hash, sent);
       if (result !== 'keeps' || isClosed()) return false;
       upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
-      state.changed();
+      state.scheduleSave();
       source.onProgress();
       return true;
     };
@@ -113,7 +113,7 @@ export class BlobUploader {
     if (isThere !== false) return isThere === true ? 'present' : 'failed';
     upload.served[server] = Math.min(index, upload.served[server] ?? 0);
     if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
-    state.changed();
+    state.scheduleSave();
     part ??= await source.sealedPart(index);
     return part !== null && (await client.upload(server, hash, part)) === null ? part : 'failed';
   }
@@ -122,7 +122,7 @@ export class BlobUploader {
   discard({ parts, sentTo }: Pick<UploadState, 'parts' | 'sentTo'>): void {
     const { state } = this.#context;
     state.data.blobs.deletions.push(...sentTo.map((server) => ({ server, parts, at: wallNow() })));
-    state.changed();
+    state.scheduleSave();
   }
 
   /** Starts the deletions that are due. */
@@ -138,7 +138,7 @@ export class BlobUploader {
       else if (ageOf(deletion.at) < RETENTION_MS) return false;
     }
     state.data.blobs.deletions = state.data.blobs.deletions.filter((one) => one !== deletion);
-    state.changed();
+    state.scheduleSave();
     return true;
   }
 }

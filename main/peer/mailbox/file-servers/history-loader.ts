@@ -113,11 +113,9 @@ export class HistoryLoader {
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = state;
     if (received.trustedTo === offer.checkpoint.seq && this.#commit >= received.trustedTo) {
-      if (received.trustedTo > (data.checkpoint?.seq ?? 0)) data.checkpoint = offer.checkpoint;
+      state.keepCheckpoint(offer.checkpoint);
       reader.adopt();
-      // Letters can bring the rest.
-      if (data.seen > this.#commit) state.machine.requireReceipt('refill');
-      data.seen = 0;
+      state.closeGap(this.#commit);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
@@ -125,7 +123,7 @@ export class HistoryLoader {
     if (isKept) data.blobs.offers.push(received);
     if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();
     data.blobs.triedOffer = offerIdOf(offer);
-    state.changed();
+    state.scheduleSave();
     return !isKept && spool.clear();
   }
 
@@ -198,7 +196,7 @@ export class HistoryLoader {
       before = this.#commit;
       const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
-      state.changed();
+      state.scheduleSave();
       await state.save();
       let open: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {

@@ -233,7 +233,7 @@ export class HistorySender {
     for (const one of to) deviceStateIn(blobs, one).offeredAt = wallNow();
     if (from <= seq) log.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
-    state.changed();
+    state.scheduleSave();
     return true;
   }
 

@@ -35,7 +35,7 @@ export interface InvitePreviewPosterDeps extends HighlightDeps {
   readonly identity: Identity;
   readonly relays: Pick<Relays, 'post'>;
   readonly roster: Pick<MailRoster, 'relays'>;
-  readonly state: Pick<MailStore, 'changed' | 'data'>;
+  readonly state: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
 }
 
 type OwnInvite = InviteState & { readonly nonce: Uint8Array };
@@ -94,22 +94,22 @@ export class InvitePreviewPoster {
     const { joinPushes, roster, state } = this.#deps;
     if (roster.relays.length === 0 || joinPushes.source() === null) return [];
     return this.#ownInvites.filter(
-      ({ key, used, uses }) => key in state.data.teasers && uses !== 0 && used >= uses,
+      ({ key, used, uses }) => key in state.invitePreviews && uses !== 0 && used >= uses,
     );
   }
 
   async #update(): Promise<void> {
-    const previews = this.#deps.state.data.teasers;
+    const { state } = this.#deps;
     const [invites, usedUp] = [this.#invites, this.#usedUp];
-    for (const key of Object.keys(previews))
+    for (const key of Object.keys(state.invitePreviews))
       if (![...invites, ...usedUp].some((one) => one.key === key))
-        Reflect.deleteProperty(previews, key);
+        state.setInvitePreview(key, null);
     await Promise.all([this.#renew(invites), ...usedUp.map((one) => this.#post(one, null))]);
   }
 
   async #renew(invites: readonly OwnInvite[]): Promise<void> {
     const { joinPushes, identity, roster, state } = this.#deps;
-    const previews = state.data.teasers;
+    const previews = state.invitePreviews;
     const preview =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (preview === null) return;
@@ -143,7 +143,7 @@ export class InvitePreviewPoster {
   ): Promise<void> {
     const { joinPushes, identity, relays, roster, state } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
-    const writtenAt = Math.max(wallNow(), (state.data.teasers[invite.key]?.writtenAt ?? 0) + 1);
+    const writtenAt = Math.max(wallNow(), (state.invitePreviews[invite.key]?.writtenAt ?? 0) + 1);
     const preview = content?.preview ?? { description: '', pins: [] };
     const dated = { preview, joinPush: content && joinPushes.make(invite.until), writtenAt };
     const result = await relays.post({
@@ -159,8 +159,6 @@ export class InvitePreviewPoster {
         ),
     });
     if (result === null || result.storedAt.length === 0) return;
-    if (content === null) Reflect.deleteProperty(state.data.teasers, invite.key);
-    else state.data.teasers[invite.key] = { digest: content.digest, writtenAt };
-    state.changed();
+    state.setInvitePreview(invite.key, content && { digest: content.digest, writtenAt });
   }
 }

@@ -125,7 +125,7 @@ test('half a history and its key leave the disk when the group gives up its serv
   await until(() => expect(existsSync(join(ben.data, 'history-in'))).toBe(true));
   await quit(peer);
   peer = await ada.startAndRead();
-  await finalAt(peer, peer.mailbox.chooseFileServers({ servers: [] }));
+  await finalAt(peer, peer.mailbox.servers.chooseFileServers({ servers: [] }));
   await quit(peer);
   await quit(await ben.startAndRead(PHONE));
   letPass(30 * DAY_MS);

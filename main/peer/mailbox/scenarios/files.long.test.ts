@@ -118,11 +118,13 @@ test('only an admin chooses the servers, and switching the mailbox off withdraws
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
   let peer = await ben.startAndRead();
-  expect(await peer.mailbox.chooseFileServers({ servers: [] })).toMatchObject({ ok: false });
+  expect(await peer.mailbox.servers.chooseFileServers({ servers: [] })).toMatchObject({
+    ok: false,
+  });
   await quit(peer);
   peer = await ada.startAndRead();
   for (const relays of [[], world.relays.map(({ url }) => url)])
-    await finalAt(peer, peer.mailbox.chooseRelays({ relays }));
+    await finalAt(peer, peer.mailbox.servers.chooseRelays({ relays }));
   await until(() => expect(peer.status().mailbox?.fileServers).toEqual([]));
   await quit(peer);
   await postFile(ada, FORM);

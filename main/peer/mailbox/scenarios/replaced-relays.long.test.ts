@@ -17,7 +17,7 @@ import {
 const relaysAt = (peer: Peer): string[] => urlsOf(peer.status().mailbox?.relays);
 
 async function replaceRelays(world: World, admin: Peer): Promise<void> {
-  valueOf(await admin.mailbox.chooseRelays({ relays: urlsOf(world.spares) }));
+  valueOf(await admin.mailbox.servers.chooseRelays({ relays: urlsOf(world.spares) }));
   await quit(admin);
 }
 

@@ -1,0 +1,38 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { MailPoster } from './mail-poster.ts';
+
+test('a post is not cancelled for want of the token that it has taken itself', async () => {
+  let tokens = 3;
+  const welcome = { kind: 'welcome', task: 'welcome', relays: ['a'], device: { member: {} } };
+  const composeWelcome = vi.fn(async () => null);
+  const poster = new MailPoster({
+    blobs: {},
+    composeWelcome,
+    composer: {
+      snapshot: async () => ({}),
+      decide: async (_, { relays }) =>
+        relays[0].tokens > 2 ? welcome : { kind: 'wait', until: 1e9 },
+    },
+    relays: {
+      post: ({ build }) => {
+        tokens--;
+        return build();
+      },
+    },
+    ringing: { duty: async () => 'none' },
+    roster: { relays: ['a'] },
+    state: {
+      machine: {
+        relays: ['a'],
+        pacing: { failed: vi.fn(), planAt: () => 1e9 },
+        stamp: () => 0,
+        toCheck: () => null,
+      },
+    },
+    viewOf: (url) => ({ url, state: 'read', tokens }),
+    onChange: vi.fn(),
+  });
+  onTestFinished(() => poster.close());
+  await poster.flush();
+  expect(composeWelcome).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,84 @@
+/** The commands that choose a group's relays and file servers. */
+import type { SendOutcome } from '../../../shared/model.ts';
+import {
+  encodeFileServerChoice,
+  FILE_SERVERS_MAX,
+  type FileServerChoice,
+  isFileServerUrl,
+} from '../../../shared/record/file-servers.ts';
+import {
+  encodeRelayChoice,
+  isRelayUrl,
+  type RelayChoice,
+  RELAYS_MAX,
+} from '../../../shared/record/mailbox.ts';
+import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record.ts';
+import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
+import type { MailRoster } from './mail-roster.ts';
+import type { MailServiceDeps } from './mail-service.ts';
+import type { MailStore } from './mail-store.ts';
+
+type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'options' | 'outbox'>;
+
+export class ServerCommands {
+  readonly #deps: ServerCommandsDeps;
+  readonly #roster: MailRoster;
+
+  constructor(deps: ServerCommandsDeps, roster: MailRoster) {
+    this.#deps = deps;
+    this.#roster = roster;
+  }
+
+  /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
+  chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    const unique = [...new Set(relays)];
+    if (group.roster?.mayChooseRelays(group.self) !== true)
+      return onlyAdminsCan('choose the relays of the mailbox');
+    if (unique.length > RELAYS_MAX)
+      return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
+    if (!unique.every(isRelayUrl))
+      return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
+    // The consent to the file servers ends with the mailbox.
+    if (unique.length === 0 && this.#roster.fileServers.length > 0)
+      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
+    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
+  }
+
+  /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
+  chooseFileServers({ servers }: FileServerChoice, correlationId?: unknown): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    const unique = [...new Set(servers)];
+    if (group.roster?.mayChooseRelays(group.self) !== true)
+      return onlyAdminsCan('choose the file servers');
+    if (unique.length > FILE_SERVERS_MAX)
+      return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
+    if (!unique.every(isFileServerUrl))
+      return badCommandAsync(
+        'a file server’s address is like https://files.example.org, in lower case',
+      );
+    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
+  }
+
+  /** Applies the `choose` lists of the options, each only when it has changed. */
+  applyOptions(state: MailStore): void {
+    const { group, options, outbox } = this.#deps;
+    if (!group.isAdmin) return;
+    const storeIfChanged = (
+      field: 'chosen' | 'chosenServers',
+      urls: readonly string[],
+    ): boolean => {
+      if (urls.length === 0 || state.data[field].join() === urls.join()) return false;
+      state.updateSettings({ [field]: [...urls] });
+      return true;
+    };
+    const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
+    if (storeIfChanged('chosen', relays) && this.#roster.relays.join() !== relays.join())
+      void outbox.trySendAutomatic(MAILBOX, encodeRelayChoice({ relays }));
+    if (
+      storeIfChanged('chosenServers', servers) &&
+      this.#roster.fileServers.join() !== servers.join()
+    )
+      void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers }));
+  }
+}
