@@ -31,7 +31,7 @@ const folder = values.data ?? mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 const commit = lastOf(messages);
 const store = await openHistory(folder, messages);
 const views = new ViewClient(createLogger({ level: 'warn' }));
-let places = 0;
+let rowCount = 0;
 const view = views.open({
   folder,
   group: GROUP_ID,
@@ -42,7 +42,7 @@ const view = views.open({
     decided: NOTHING_DECIDED,
     clocks: NO_CLOCKS,
   }),
-  onChange: (change) => void ({ places } = change),
+  onChange: (change) => void ({ rowCount } = change),
   onFailed: (error) => {
     throw new Error(error.message);
   },
@@ -63,7 +63,7 @@ const source: ExportSource = {
   group: Buffer.from(GROUP_ID).toString('hex'),
   names: new Map(),
   commit,
-  places,
+  rowCount,
   readEntries: (from) => store.readPacked({ from, to: commit, bytesMax: READ_BYTES }),
   readRows: (from, limit) => view.ask({ kind: 'rows', from, limit }),
   findRows: (ids) => view.ask({ kind: 'find', ids }),

@@ -54,7 +54,7 @@ const empty = {
   group: '',
   names: new Map(),
   commit: 0,
-  places: 0,
+  rowCount: 0,
   onRead: () => undefined,
   readEntries: async () => new Uint8Array(0),
   readRows: async () => [],

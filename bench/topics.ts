@@ -93,10 +93,10 @@ try {
   const anywhere = (i: number, rows: number): number =>
     1 + ((i * 7_919_317) % Math.max(1, rows - SCREENS));
   const looks: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
-    'the newest rows of the group': (view) => view.rows(view.places - SCREENS + 1, SCREENS),
+    'the newest rows of the group': (view) => view.rows(view.rowCount - SCREENS + 1, SCREENS),
     'the newest rows of a topic': (view, topic) =>
       view.rowsIn(topic, view.countIn(topic) - SCREENS + 1, SCREENS),
-    'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.places), SCREENS),
+    'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.rowCount), SCREENS),
     'rows anywhere in a topic': (view, topic, i) =>
       view.rowsIn(topic, anywhere(i, view.countIn(topic)), SCREENS),
   };

@@ -102,7 +102,7 @@ const memory = process.memoryUsage.rss();
 const processor = process.cpuUsage();
 const building = open(first, store);
 report('no view: newest messages on screen', ms(await building.until(endsWithNewest)));
-const built = await building.until(({ places, seq }) => seq === last && places > messages / 2);
+const built = await building.until(({ rowCount, seq }) => seq === last && rowCount > messages / 2);
 const { utilization } = performance.eventLoopUtilization(before);
 report('built', `${(built / 1_000).toFixed(1)} s, ${Math.round((last / built) * 1_000)} entries/s`);
 const { system, user } = process.cpuUsage(processor);

@@ -393,7 +393,9 @@ describe('the conversation', () => {
   });
 
   test('a duplicate message id leaves no stale row in the DOM', async () => {
-    const rows = textRows(1, 6).map((row) => (row.place % 2 === 0 ? { ...row, id: 'twice' } : row));
+    const rows = textRows(1, 6).map((row) =>
+      row.rowIndex % 2 === 0 ? { ...row, id: 'twice' } : row,
+    );
     const fake = show({ snapshot: snapshot({ conversation: conversationOf(rows) }) });
     await screen.findByText('message 6');
     act(() => fake.emit('rows-changed', changeTo(...textRows(7, 106))));
@@ -1081,8 +1083,8 @@ test('a click on a notification jumps to its message, even in another group', as
 });
 
 describe('searching', () => {
-  const found = [9, 7, 4].map((place) => ({
-    row: textRow(place, { text: `the lake, ${place}` }),
+  const found = [9, 7, 4].map((rowIndex) => ({
+    row: textRow(rowIndex, { text: `the lake, ${rowIndex}` }),
     marks: [[4, 8]] as const,
   }));
   const open = async (): Promise<FakeBridge> => {
@@ -1094,7 +1096,8 @@ describe('searching', () => {
     await userEvent.keyboard('{Control>}f{/Control}');
     return fake;
   };
-  const hit = (place: number) => screen.getByRole('option', { name: new RegExp(`#${place}`) });
+  const hit = (rowIndex: number) =>
+    screen.getByRole('option', { name: new RegExp(`#${rowIndex}`) });
 
   test('searches while typing; Enter and the arrow keys step through the hits', async () => {
     const fake = await open();
@@ -1113,7 +1116,7 @@ describe('searching', () => {
     expect(screen.getByText('3 found.')).toBeDefined();
     expect(within(hit(9)).getByText('lake').tagName).toBe('MARK');
     await userEvent.keyboard('{Enter}{ArrowDown}{ArrowDown}{ArrowDown}{ArrowUp}');
-    expect(asked(fake, 'findPlace')).toMatchObject([9, 7, 4, 7].map((seq) => ({ seq })));
+    expect(asked(fake, 'findRowIndex')).toMatchObject([9, 7, 4, 7].map((seq) => ({ seq })));
     expect(hit(7).getAttribute('aria-selected')).toBe('true');
     expect(field.getAttribute('aria-activedescendant')).toBe(hit(7).id);
     await userEvent.click(hit(4));

@@ -278,42 +278,42 @@ const QUIET_ROWS = 320;
 /** Shows that history from a stub, since real elections would take years. The last rows are unread. */
 async function showQuiet(unread: number): Promise<void> {
   await app.electron.evaluate(
-    async ({ BrowserWindow, ipcMain }, { places, missed }) => {
+    async ({ BrowserWindow, ipcMain }, { rowCount, missed }) => {
       const page = BrowserWindow.getAllWindows()[0]?.webContents;
       const ask = 'lockstep.getApp({}).then((a) => lockstep.getSnapshot({ group: a.selected }))';
       const real = (await page?.executeJavaScript(ask)) as {
         readonly conversation: { readonly rowGeneration: number };
       };
-      const row = (place: number) => ({
-        place,
-        seq: 300 * place,
-        id: `message ${place}`,
+      const row = (rowIndex: number) => ({
+        rowIndex,
+        seq: 300 * rowIndex,
+        id: `message ${rowIndex}`,
         author: 'somebody else',
-        sentAt: Date.now() - (places - place) * 600_000,
+        sentAt: Date.now() - (rowCount - rowIndex) * 600_000,
         protocol: null,
         kind: 'text',
-        text: `message ${place}`,
+        text: `message ${rowIndex}`,
       });
       const rows = (from: number, limit: number) =>
-        Array.from({ length: Math.min(limit, places - from + 1) }, (_, i) => row(from + i));
+        Array.from({ length: Math.min(limit, rowCount - from + 1) }, (_, i) => row(from + i));
       ipcMain.removeHandler('getSnapshot');
       ipcMain.handle('getSnapshot', () => ({
         ...real,
         conversation: {
           ...real.conversation,
-          seq: 300 * places,
-          places,
+          seq: 300 * rowCount,
+          rowCount,
           end: null,
-          rows: rows(places - 199, 200),
+          rows: rows(rowCount - 199, 200),
         },
-        unread: { count: missed, first: missed === 0 ? null : places - missed + 1 },
+        unread: { count: missed, first: missed === 0 ? null : rowCount - missed + 1 },
       }));
       ipcMain.removeHandler('loadRows');
       ipcMain.handle('loadRows', (_event, { from, limit }: { from: number; limit: number }) =>
         rows(from, limit),
       );
     },
-    { places: QUIET_ROWS, missed: unread },
+    { rowCount: QUIET_ROWS, missed: unread },
   );
   await app.page.reload();
   await app.untilOpen();

@@ -743,7 +743,7 @@ describe('an open group', () => {
     await started;
     node.finalise([entryAt(302)]);
     const last = async () => (await windowSession.getSnapshot({ group: selected() }))?.conversation;
-    await vi.waitFor(async () => expect(await last()).toMatchObject({ places: 302 }));
+    await vi.waitFor(async () => expect(await last()).toMatchObject({ rowCount: 302 }));
     const rows = (await last())?.rows ?? [];
     expect(rows.map((each) => each.seq)).toEqual(
       Array.from({ length: 200 }, (_, index) => index + 103),
@@ -769,7 +769,7 @@ describe('an open group', () => {
     await vi.waitFor(async () => {
       expect(await windowSession.getSnapshot({ group: ref })).toMatchObject({
         pending: [],
-        conversation: { places: 3 },
+        conversation: { rowCount: 3 },
       });
     });
     const told = sent.flatMap((event) => {
@@ -800,7 +800,7 @@ describe('an open group', () => {
     group?.readState.markRead({ seq: 1 });
     tell(3);
     node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
-    await vi.waitFor(() => expect(group?.snapshot().conversation.places).toBe(4));
+    await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(4));
     await group?.recountUnread();
     expect(group?.snapshot().unread).toEqual({ count: 2, first: 3, mentions: 0 });
     expect(unread()).toBe(2);
@@ -830,8 +830,8 @@ describe('an open group', () => {
     await group?.readState.showTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,
-      places: 1,
-      rows: [{ place: 1, seq: 2 }],
+      rowCount: 1,
+      rows: [{ rowIndex: 1, seq: 2 }],
     });
     group?.readState.markRead({ seq: 4, topic: trip });
     await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
@@ -859,7 +859,7 @@ describe('an open group', () => {
     const own = entryAt(1, { sentAt: Date.now() });
     node.finalise([own]);
     await vi.waitFor(() => {
-      expect(manager.get(ref)?.snapshot().conversation.places).toBe(1);
+      expect(manager.get(ref)?.snapshot().conversation.rowCount).toBe(1);
     });
     const tell = (seq: number, text: string, part: Omit<Text, 'text'>): void => {
       const { id } = entryAt(seq);
@@ -921,14 +921,14 @@ describe('an open group', () => {
 
   test('becomes reachable from where the friends are, and stores the choice', async () => {
     const ref = await openGroup();
-    const place = (friends: 'here' | 'elsewhere') =>
+    const rowIndex = (friends: 'here' | 'elsewhere') =>
       manager.get(ref)?.reachability.setInviteReach({ reach: friends });
     for (const [friends, options] of [
       ['here', { host: '0.0.0.0', anywhere: null }],
       ['elsewhere', { host: '0.0.0.0', anywhere: true }],
     ] as const) {
       const before = node.opened.length;
-      const placed = place(friends);
+      const placed = rowIndex(friends);
       await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
       node.tell({ ...ready, host: '0.0.0.0' });
       expect(await placed).toEqual(ok(null));
@@ -937,7 +937,7 @@ describe('an open group', () => {
       expect(manager.get(ref)?.card().reach).toBe(friends);
     }
     // They can already connect.
-    await place('here');
+    await rowIndex('here');
     expect(node.opened).toHaveLength(3);
     expect(store.groups()).toMatchObject([{ inviteReach: 'here' }]);
   });
@@ -956,7 +956,7 @@ describe('an open group', () => {
     group?.readState.markRead({ seq: 3 });
     starting.open();
     await opening;
-    await vi.waitFor(() => expect(group?.snapshot().conversation.places).toBe(3));
+    await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(3));
     expect(group?.snapshot().unread?.count).toBe(2);
   });
 

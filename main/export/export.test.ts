@@ -73,7 +73,7 @@ function sourceOf(part: Partial<ExportSource>): ExportSource {
     group: Buffer.from(group).toString('hex'),
     names: new Map(members.map(({ key, name }) => [key, name])),
     commit: 0,
-    places: 0,
+    rowCount: 0,
     readEntries: async () => new Uint8Array(0),
     readRows: async () => [],
     findRows: async () => [],
@@ -232,10 +232,10 @@ test("an older version's export with unescaped control characters verifies", asy
 const noon = new Date('2026-05-01T12:00').getTime();
 const base = { id: 'x', author: ada.key, protocol: null } as const;
 const rows: readonly Row[] = [
-  { ...base, place: 1, seq: 1, sentAt: noon, kind: 'founded' },
+  { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'founded' },
   {
     ...base,
-    place: 2,
+    rowIndex: 2,
     seq: 3,
     sentAt: noon,
     kind: 'text',
@@ -247,10 +247,10 @@ const rows: readonly Row[] = [
       picture: new Uint8Array(0),
     },
   },
-  { ...base, place: 3, seq: 5, sentAt: noon, kind: 'erased', author: ben.key },
+  { ...base, rowIndex: 3, seq: 5, sentAt: noon, kind: 'erased', author: ben.key },
   {
     ...base,
-    place: 4,
+    rowIndex: 4,
     seq: 6,
     sentAt: noon + 86_400_000,
     kind: 'text',
@@ -259,7 +259,7 @@ const rows: readonly Row[] = [
   },
   {
     ...base,
-    place: 5,
+    rowIndex: 5,
     seq: 7,
     sentAt: noon + 86_400_000,
     kind: 'text',
@@ -271,7 +271,7 @@ const rows: readonly Row[] = [
   },
 ];
 const talk = sourceOf({
-  places: rows.length,
+  rowCount: rows.length,
   readRows: async (from) => rows.slice(from - 1, from + 1),
   findRows: async () => rows.slice(1, 2),
 });
@@ -305,8 +305,8 @@ test("an HTML export renders the app's markup and escapes typed HTML", async () 
 });
 
 test('an HTML export covers a spoiler until its box is checked', async () => {
-  const row = { ...base, place: 1, seq: 1, sentAt: noon, kind: 'text', text: asSpoiler('<he>') };
-  const page = await textOf(webPageOf(sourceOf({ places: 1, readRows: async () => [row] })));
+  const row = { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'text', text: asSpoiler('<he>') };
+  const page = await textOf(webPageOf(sourceOf({ rowCount: 1, readRows: async () => [row] })));
   expect(page).toMatch(
     /<label class="spoiler"><input type="checkbox" [^>]+><span>&lt;he&gt;<\/span>/,
   );
@@ -315,11 +315,11 @@ test('an HTML export covers a spoiler until its box is checked', async () => {
 
 test('a text export has no terminal controls or bidirectional overrides', async () => {
   const command = '\u001b]0;x\u0007\u009b2J\b\u007f\u202e';
-  const row = { ...base, place: 1, seq: 1, sentAt: noon, kind: 'text' } as const;
+  const row = { ...base, rowIndex: 1, seq: 1, sentAt: noon, kind: 'text' } as const;
   const reactions = [{ emoji: command, by: [ada.key] }];
   const odd = sourceOf({
     title: `Lake${command}`,
-    places: 1,
+    rowCount: 1,
     readRows: async () => [{ ...row, text: `a\tb\r\n${command}c`, reactions }],
   });
   for (const text of [await textOf(plainTextOf(odd)), await textOf(webPageOf(odd))]) {
@@ -342,8 +342,8 @@ test("an export uses the app's language", async () => {
 
 test('an invalid timestamp does not abort an export', async () => {
   for (const sentAt of [Number.MAX_SAFE_INTEGER, 8_640_000_000_000_000, 0]) {
-    const row = { ...base, place: 1, seq: 1, sentAt, kind: 'text', text: 'late' } as const;
-    const odd = sourceOf({ places: 1, readRows: async () => [row] });
+    const row = { ...base, rowIndex: 1, seq: 1, sentAt, kind: 'text', text: 'late' } as const;
+    const odd = sourceOf({ rowCount: 1, readRows: async () => [row] });
     expect(await textOf(plainTextOf(odd))).toMatch(/^#1 .* Ada: late$/m);
     expect(await textOf(webPageOf(odd))).toContain('late');
   }
@@ -352,7 +352,9 @@ test('an invalid timestamp does not abort an export', async () => {
 test('a failed export leaves the existing file intact', async () => {
   const path = join(folder, 'kept.txt');
   writeFileSync(path, 'before');
-  const cut = plainTextOf(sourceOf({ places: 9, readRows: async (from) => rows.slice(from - 1) }));
+  const cut = plainTextOf(
+    sourceOf({ rowCount: 9, readRows: async (from) => rows.slice(from - 1) }),
+  );
   await expect(writeFileAtomically(path, cut)).rejects.toThrow(ExportInterrupted);
   expect(readFileSync(path, 'utf8')).toBe('before');
   expect(readdirSync(folder).filter((name) => name.endsWith('.part'))).toEqual([]);

@@ -68,7 +68,7 @@ export async function sourceOfLog({
     group: hexOf(group.origin),
     names: new Map(),
     commit,
-    places: 0,
+    rowCount: 0,
     readEntries,
     readRows: async (from, limit) => view.rows(from, limit),
     findRows: async (ids) => view.find(ids),
@@ -93,7 +93,7 @@ export async function sourceOfLog({
   const title = groupName === '' ? t.common.newGroup : groupName;
   return {
     source: withPending(
-      { ...log, title, info, pictures, names, topics, places: view.places },
+      { ...log, title, info, pictures, names, topics, rowCount: view.rowCount },
       shown,
     ),
     close: () => view.abandon(),

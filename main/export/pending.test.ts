@@ -11,7 +11,7 @@ const FINAL = {
   id: idOf(1),
   author: keyOf(1),
   sentAt: 0,
-  place: 1,
+  rowIndex: 1,
   seq: 4,
 };
 const pending = (n, payload) => ({
@@ -26,7 +26,7 @@ function sourceWith(messages, findRows = async () => []) {
   const names = new Map([[keyOf(1), 'Ada']]);
   const readRows = async () => [FINAL];
   return withPending(
-    { title: 'Trip', names, places: 1, readRows, findRows, onRead: () => {} },
+    { title: 'Trip', names, rowCount: 1, readRows, findRows, onRead: () => {} },
     messages,
   );
 }

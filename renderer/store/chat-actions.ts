@@ -52,8 +52,8 @@ export interface ChatActions
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: RowIndex, to: RowIndex) => void;
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
-  /** The user has seen the rows up to `place`, but not the end. */
-  readonly readUpTo: (place: RowIndex) => Promise<void>;
+  /** The user has seen the rows up to `rowIndex`, but not the end. */
+  readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
   /** The user has come to the conversation, or has left it for another screen or window. */
   readonly setPresent: (isPresent: boolean) => void;
   readonly dismissNotice: () => void;

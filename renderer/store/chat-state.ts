@@ -35,7 +35,7 @@ export type LocalPhase =
 export type ScrollRequest =
   | {
       readonly kind: 'row';
-      readonly place: RowIndex;
+      readonly rowIndex: RowIndex;
       /** The jump continues a series, so the position to return to is unchanged. */
       readonly keepsOrigin: boolean;
     }
@@ -125,8 +125,8 @@ export interface AttentionState {
   /** The last row that was visible while `isViewingEnd`. */
   readonly seen: RowIndex;
   /** The first row that arrived while not `isViewingEnd`; the unread divider is above it. */
-  readonly dividerPlace: RowIndex | null;
-  /** The message at `dividerPlace` while it is pending, since its position may still change. */
+  readonly dividerIndex: RowIndex | null;
+  /** The message at `dividerIndex` while it is pending, since its position may still change. */
   readonly dividerMessage: MessageId | null;
   /** The user has seen everything and left, so the next missed message moves the divider. */
   readonly isDividerStale: boolean;

@@ -26,7 +26,7 @@ function endingWith(last: number): GroupSnapshot {
 }
 
 function openFake(last: number): FakeBridge {
-  return createFakeBridge({ snapshot: endingWith(last), row: (place) => textRow(place) });
+  return createFakeBridge({ snapshot: endingWith(last), row: (rowIndex) => textRow(rowIndex) });
 }
 
 /** Lets every promise that is already settled run its callbacks. */
@@ -48,9 +48,9 @@ test('events that arrive while the snapshot is in flight are not lost', async ()
   const { conversation, phase } = chat.store.getState();
   expect({
     phase: phase.kind,
-    places: conversation.places,
+    rowCount: conversation.rowCount,
     pending: conversation.pending.length,
-  }).toEqual({ phase: 'open', places: 2, pending: 1 });
+  }).toEqual({ phase: 'open', rowCount: 2, pending: 1 });
 });
 
 test('opening or selecting a group requests its snapshot', async () => {
@@ -63,11 +63,11 @@ test('opening or selecting a group requests its snapshot', async () => {
   await settle();
   expect(chat.store.getState()).toMatchObject({
     phase: { kind: 'open' },
-    conversation: { places: 1 },
+    conversation: { rowCount: 1 },
   });
   fake.answers.snapshot = endingWith(2);
   const seen: unknown[] = [];
-  chat.store.subscribe(({ app, conversation }) => seen.push([app.selected, conversation.places]));
+  chat.store.subscribe(({ app, conversation }) => seen.push([app.selected, conversation.rowCount]));
   void chat.actions.selectGroup({ group: 'other' });
   fake.emit('status-changed', status({ commit: 2 }));
   await settle();
@@ -287,7 +287,7 @@ test('reading a part marks the last row on screen, final or pending', async () =
   fake.emit('rows-changed', changeTo(textRow(6)));
   fake.emit('rows-changed', changeTo(textRow(7)));
   fake.emit('message-pending', pending);
-  for (const place of [6, 8, 9]) await chat.actions.readUpTo(place);
+  for (const rowIndex of [6, 8, 9]) await chat.actions.readUpTo(rowIndex);
   expect(asked(fake, 'markPartlyRead')).toEqual([
     { group: 'here', seq: 6 },
     { group: 'here', seq: 7, pending: pending.id },
@@ -314,8 +314,8 @@ test('a new row generation triggers a new snapshot', async () => {
   fake.emit('rows-changed', changeTo(textRow(501)));
   await settle();
   expect(asked(fake, 'getSnapshot')).toHaveLength(2);
-  const { pages, places } = chat.store.getState().conversation;
-  expect([places, pages.size]).toEqual([9_000, 1]);
+  const { pages, rowCount } = chat.store.getState().conversation;
+  expect([rowCount, pages.size]).toEqual([9_000, 1]);
 });
 
 test('an opening group is not marked read until its conversation has loaded', async () => {
@@ -329,7 +329,7 @@ test('an opening group is not marked read until its conversation has loaded', as
   // The conversation still appears empty.
   chat.actions.setViewingEnd(true);
   await settle();
-  expect(chat.store.getState().attention).toMatchObject({ dividerPlace: 6, unseen: 2 });
+  expect(chat.store.getState().attention).toMatchObject({ dividerIndex: 6, unseen: 2 });
   expect(asked(fake, 'markRead')).toEqual([]);
   chat.actions.setViewingEnd(true);
   expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: 7 });
@@ -346,7 +346,7 @@ test('a closed store ignores events', async () => {
   expect(fake.listening()).toBe(0);
   fake.emit('rows-changed', changeTo(textRow(2)));
   await settle();
-  expect(chat.store.getState().conversation.places).toBe(1);
+  expect(chat.store.getState().conversation.rowCount).toBe(1);
 });
 
 test('pagehide saves the draft', async () => {

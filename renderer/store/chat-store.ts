@@ -19,7 +19,7 @@ import {
   topicFilterOf,
 } from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
-import { messageById, placeOf } from './conversation/references.ts';
+import { messageById, rowIndexOf } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
@@ -141,8 +141,8 @@ function createActions(
     setListSearch: (change) =>
       apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
     setViewingEnd: (isViewingEnd) => apply({ kind: 'attention-changed', isViewingEnd }),
-    readUpTo: async (place) => {
-      const unread = await reportReadUpTo(requests, store, place);
+    readUpTo: async (rowIndex) => {
+      const unread = await reportReadUpTo(requests, store, rowIndex);
       if (unread !== null) apply({ kind: 'partly-read', unread });
     },
     setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
@@ -168,29 +168,29 @@ function createNavigation(
     const { topic } = store.getState().conversation;
     if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
       await clearTopicFilter(bridge, store, group);
-    const place = await bridge.findPlace({
+    const rowIndex = await bridge.findRowIndex({
       group,
       seq,
       ...topicFilterOf(store.getState().conversation),
     });
     // Drop the result if a newer jump or another group has superseded it.
     if (generation !== latestJump || group !== selected()) return;
-    const last = store.getState().conversation.places;
-    const destination = { kind: 'row', place: Math.min(place, last), keepsOrigin } as const;
+    const last = store.getState().conversation.rowCount;
+    const destination = { kind: 'row', rowIndex: Math.min(rowIndex, last), keepsOrigin } as const;
     apply({ kind: 'fields-set', destination });
   }
 
   async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
     latestJump += 1;
     const generation = latestJump;
-    const place = await selectAndFind(
+    const rowIndex = await selectAndFind(
       bridge,
       store,
       { group, message },
       () => generation !== latestJump,
     );
-    if (place !== null && generation === latestJump && group === selected())
-      apply({ kind: 'fields-set', destination: { kind: 'row', place, keepsOrigin: false } });
+    if (rowIndex !== null && generation === latestJump && group === selected())
+      apply({ kind: 'fields-set', destination: { kind: 'row', rowIndex, keepsOrigin: false } });
   }
 
   return {
@@ -203,8 +203,8 @@ function createNavigation(
       if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsOrigin));
       if (waiting === -1) return;
       latestJump += 1;
-      const place = conversation.places + waiting + 1;
-      apply({ kind: 'fields-set', destination: { kind: 'row', place, keepsOrigin } });
+      const rowIndex = conversation.rowCount + waiting + 1;
+      apply({ kind: 'fields-set', destination: { kind: 'row', rowIndex, keepsOrigin } });
     },
     goBack: () => {
       latestJump += 1;
@@ -236,21 +236,23 @@ async function selectAndFind(
       app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
   );
   if (isSuperseded() || store.getState().app.selected !== group) return null;
-  const loaded = (): RowIndex | null => placeOf(store.getState().conversation, message);
+  const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, message);
   if (loaded() === null && store.getState().conversation.topic !== undefined)
     await clearTopicFilter(bridge, store, group);
-  return loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.place ?? null;
+  return (
+    loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null
+  );
 }
 
 async function isInTopic(
   bridge: LockstepBridge,
-  asked: Required<Args<'findPlace'>>,
+  asked: Required<Args<'findRowIndex'>>,
 ): Promise<boolean> {
   const { group, seq, topic } = asked;
   const [row] = await bridge.loadRows({
     group,
     topic,
-    from: await bridge.findPlace(asked),
+    from: await bridge.findRowIndex(asked),
     limit: 1,
   });
   return row?.seq === seq;
@@ -437,7 +439,7 @@ function createPageLoader(
     const asked = range !== null && isShown(range) ? range.asked : new Set<number>();
     range = { group, rowGeneration, first, last, asked };
     if (pageOf(Math.max(1, viewport)) !== first) {
-      apply({ kind: 'viewport-moved', place: Math.max(1, from) });
+      apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
     }
     complete();
   }
@@ -447,7 +449,7 @@ function createPageLoader(
     const { conversation } = store.getState();
     for (let page = range.first; page <= range.last; page += 1) {
       if (range.asked.has(page) || isPageComplete(conversation, page)) continue;
-      if (page * PAGE_SIZE < conversation.places) ignoreFailure(load(range, page));
+      if (page * PAGE_SIZE < conversation.rowCount) ignoreFailure(load(range, page));
     }
   }
 
@@ -466,7 +468,9 @@ function createPageLoader(
       const { conversation } = store.getState();
       // Apply only new rows. If known rows counted as a change, a page that the main process cannot complete would be
       // requested forever.
-      const missing = rows.filter(({ place }) => finalRowAt(conversation, place) === undefined);
+      const missing = rows.filter(
+        ({ rowIndex }) => finalRowAt(conversation, rowIndex) === undefined,
+      );
       apply({ kind: 'rows-loaded', rows: missing });
     } finally {
       asked.delete(page);

@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatState } from './chat-state.ts';
 import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
-import { rowCount } from './conversation/rows.ts';
+import { totalRowCount } from './conversation/rows.ts';
 import type { IpcRequests } from './requests.ts';
 
 /** Marks everything as read whenever the user sees something new at the end. Returns the function that stops this. */
@@ -18,7 +18,7 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
     if (
       !attention.isViewingEnd ||
       attention.hasMissedMessages ||
-      attention.seen < conversation.places
+      attention.seen < conversation.rowCount
     )
       return;
     const isSame =
@@ -34,22 +34,23 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
 }
 
 /**
- * Marks the rows up to `place` as read, and resolves to the number of messages that stay unread; null if that is unknown or outdated.
+ * Marks the rows up to `rowIndex` as read, and resolves to the number of messages that stay unread; null if that is unknown or outdated.
  * A single topic is marked only at its end, because the read marks of pending messages are per author and span all topics.
  */
 export async function reportReadUpTo(
   requests: IpcRequests,
   store: StoreApi<ChatState>,
-  place: RowIndex,
+  rowIndex: RowIndex,
 ): Promise<number | null> {
   const { app, conversation, isCached } = store.getState();
   if (isCached || conversation.topic !== undefined) return null;
-  const pending = conversation.foldedPending.rows[place - conversation.places - 1]?.id;
-  const seq = pending === undefined ? finalRowAt(conversation, place)?.seq : conversation.seq;
+  const pending = conversation.foldedPending.rows[rowIndex - conversation.rowCount - 1]?.id;
+  const seq = pending === undefined ? finalRowAt(conversation, rowIndex)?.seq : conversation.seq;
   if (seq === undefined) return null;
   const unread = await requests.markPartlyRead({ seq, ...(pending !== undefined && { pending }) });
   const now = store.getState();
   const isCurrent =
-    now.app.selected === app.selected && rowCount(now.conversation) === rowCount(conversation);
+    now.app.selected === app.selected &&
+    totalRowCount(now.conversation) === totalRowCount(conversation);
   return isCurrent ? unread : null;
 }

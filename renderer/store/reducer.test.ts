@@ -20,7 +20,7 @@ import {
 import { INITIAL_STATE, applyEvent } from './reducer.ts';
 import type { ChatEvent } from './reducer.ts';
 import type { ChatState } from './chat-state.ts';
-import { isText, rowAt, rowCount } from './conversation/rows.ts';
+import { isText, rowAt, totalRowCount } from './conversation/rows.ts';
 
 function after(...events: readonly ChatEvent[]): ChatState {
   return events.reduce(applyEvent, INITIAL_STATE);
@@ -38,21 +38,24 @@ function opened(last: number, read: number | null = null): ChatEvent {
   return { kind: 'snapshot-loaded', app: appView(), snapshot: snapshot(of) };
 }
 
-function final(place: number, part: Parameters<typeof textRow>[1] = {}): ChatEvent {
-  return { kind: 'rows-changed', payload: changeTo(textRow(place, part)) };
+function final(rowIndex: number, part: Parameters<typeof textRow>[1] = {}): ChatEvent {
+  return { kind: 'rows-changed', payload: changeTo(textRow(rowIndex, part)) };
 }
 
 /** Rows that became final while this peer was catching up. */
-function missed(...places: readonly number[]): ChatEvent {
-  const rows = places.map((place) => textRow(place));
-  return { kind: 'rows-changed', payload: { ...changeTo(...rows), missedTo: places.at(-1) ?? 0 } };
+function missed(...rowIndexes: readonly number[]): ChatEvent {
+  const rows = rowIndexes.map((rowIndex) => textRow(rowIndex));
+  return {
+    kind: 'rows-changed',
+    payload: { ...changeTo(...rows), missedTo: rowIndexes.at(-1) ?? 0 },
+  };
 }
 
 const lookAt: ChatEvent = { kind: 'attention-changed', isViewingEnd: true };
 const lookAway: ChatEvent = { kind: 'attention-changed', isViewingEnd: false };
 
 function texts(state: ChatState): readonly string[] {
-  return Array.from({ length: rowCount(state.conversation) }, (_, i) => {
+  return Array.from({ length: totalRowCount(state.conversation) }, (_, i) => {
     const row = rowAt(state.conversation, i + 1);
     return isText(row) ? `${row.state} ${row.content.text}` : row.kind;
   });
@@ -63,8 +66,8 @@ test('a snapshot replaces the state', () => {
   expect(state).toMatchObject({
     phase: openPhase(),
     draft: 'half a',
-    conversation: { places: 2 },
-    attention: { seen: 2, unseen: 0, dividerPlace: null },
+    conversation: { rowCount: 2 },
+    attention: { seen: 2, unseen: 0, dividerIndex: null },
   });
 });
 
@@ -103,30 +106,30 @@ describe('the unread divider', () => {
   const cases: readonly (readonly [
     what: string,
     events: readonly ChatEvent[],
-    expected: { readonly dividerPlace: number | null; readonly unseen: number },
+    expected: { readonly dividerIndex: number | null; readonly unseen: number },
   ])[] = [
-    ['nothing while looking', [lookAt, final(3)], { dividerPlace: null, unseen: 0 }],
-    ['from the first one', [final(3), final(4)], { dividerPlace: 3, unseen: 2 }],
+    ['nothing while looking', [lookAt, final(3)], { dividerIndex: null, unseen: 0 }],
+    ['from the first one', [final(3), final(4)], { dividerIndex: 3, unseen: 2 }],
     [
       'own messages are not unread',
       [final(3, { author: keyOf(1) }), final(4)],
-      { dividerPlace: 4, unseen: 1 },
+      { dividerIndex: 4, unseen: 1 },
     ],
-    ['looking clears the count alone', [final(3), lookAt], { dividerPlace: 3, unseen: 0 }],
+    ['looking clears the count alone', [final(3), lookAt], { dividerIndex: 3, unseen: 0 }],
     [
       'the divider stays while scrolling back to it',
       [final(3), lookAt, lookAway],
-      { dividerPlace: 3, unseen: 0 },
+      { dividerIndex: 3, unseen: 0 },
     ],
     [
       'later messages move the divider',
       [final(3), lookAt, lookAway, final(4)],
-      { dividerPlace: 4, unseen: 1 },
+      { dividerIndex: 4, unseen: 1 },
     ],
     [
       'sending removes the divider',
       [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
-      { dividerPlace: null, unseen: 0 },
+      { dividerIndex: null, unseen: 0 },
     ],
     [
       'a provisional message from another member counts once',
@@ -137,7 +140,7 @@ describe('the unread divider', () => {
         },
         final(3, { id: 'y' }),
       ],
-      { dividerPlace: 3, unseen: 1 },
+      { dividerIndex: 3, unseen: 1 },
     ],
     [
       'a message read while pending is not unread once final',
@@ -150,7 +153,7 @@ describe('the unread divider', () => {
         lookAway,
         final(3, { id: 'y' }),
       ],
-      { dividerPlace: null, unseen: 0 },
+      { dividerIndex: null, unseen: 0 },
     ],
   ];
   test.each(cases)('%s', (_, events, expected) => {
@@ -158,10 +161,10 @@ describe('the unread divider', () => {
   });
 
   test('messages from while the app was closed are below the divider, and unread until seen', () => {
-    expect(after(opened(9, 6)).attention).toMatchObject({ dividerPlace: 7, unseen: 3, seen: 6 });
-    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ dividerPlace: 7, seen: 9 });
-    expect(after(opened(9, 9)).attention).toMatchObject({ dividerPlace: null });
-    expect(after(opened(9, null)).attention).toMatchObject({ dividerPlace: null });
+    expect(after(opened(9, 6)).attention).toMatchObject({ dividerIndex: 7, unseen: 3, seen: 6 });
+    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ dividerIndex: 7, seen: 9 });
+    expect(after(opened(9, 9)).attention).toMatchObject({ dividerIndex: null });
+    expect(after(opened(9, null)).attention).toMatchObject({ dividerIndex: null });
   });
 
   test.each([
@@ -186,7 +189,7 @@ describe('the unread divider', () => {
   ] as const)(
     'missed messages that arrive late are below the divider: %s',
     (_, events, expected) => {
-      expect(after(...events).attention).toMatchObject({ dividerPlace: 10, ...expected });
+      expect(after(...events).attention).toMatchObject({ dividerIndex: 10, ...expected });
     },
   );
 
@@ -254,8 +257,8 @@ describe('the unread divider', () => {
       ['pending, after her first visit', null, [...away, ...back, mail('a', 250)], 10],
       ['final, after her first visit', null, [...away, ...back, missed(10)], 10],
       ['read, and then a further snapshot', 8, [opened(9, 9)], 9],
-    ] as const)('%s', (_, read, events, dividerPlace) => {
-      expect(after(opened(9, read), ...here, ...events).attention.dividerPlace).toBe(dividerPlace);
+    ] as const)('%s', (_, read, events, dividerIndex) => {
+      expect(after(opened(9, read), ...here, ...events).attention.dividerIndex).toBe(dividerIndex);
     });
 
     const admitted = (part: object) =>
@@ -270,7 +273,7 @@ describe('the unread divider', () => {
       (_, part, events, at) => {
         const joined: ChatEvent = { kind: 'status-changed', payload: admitted(part) };
         const { attention } = after(opened(9, null), joined, come(100), lookAt, ...events);
-        expect(attention).toMatchObject({ dividerPlace: at, hasMissedMessages: true });
+        expect(attention).toMatchObject({ dividerIndex: at, hasMissedMessages: true });
       },
     );
 
@@ -282,7 +285,7 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['a', 'b'], isFirstVisit: true },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, hasMissedMessages: true });
+      expect(attention).toMatchObject({ dividerIndex: 11, unseen: 1, hasMissedMessages: true });
     });
 
     test.each([
@@ -290,7 +293,7 @@ describe('the unread divider', () => {
       [170_000, null],
     ])('without a mailbox, a pending message of the time %i gets the divider %s', (sentAt, at) => {
       const { attention } = after(opened(9, 9), come(200_000), lookAt, mail('a', sentAt));
-      expect(attention.dividerPlace).toBe(at);
+      expect(attention.dividerIndex).toBe(at);
     });
 
     test('pending and unread when the group is opened', () => {
@@ -300,13 +303,13 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerPlace: 11, unseen: 1, hasMissedMessages: true });
+      expect(attention).toMatchObject({ dividerIndex: 11, unseen: 1, hasMissedMessages: true });
     });
   });
 
   test.each([
-    ['all were read', 12, { dividerPlace: null, unseen: 0, hasMissedMessages: false }],
-    ['two are unread', 10, { dividerPlace: 11, unseen: 2, hasMissedMessages: true }],
+    ['all were read', 12, { dividerIndex: null, unseen: 0, hasMissedMessages: false }],
+    ['two are unread', 10, { dividerIndex: 11, unseen: 2, hasMissedMessages: true }],
   ])('a log that is fetched again, where %s', (_, readTo, expected) => {
     const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
@@ -317,7 +320,7 @@ describe('the unread divider', () => {
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
     const { attention } = after(opened(0, 0), { kind: 'message-pending', payload });
-    expect(attention).toMatchObject({ dividerPlace: null, unseen: 0 });
+    expect(attention).toMatchObject({ dividerIndex: null, unseen: 0 });
   });
 
   describe('many missed messages', () => {
@@ -325,8 +328,8 @@ describe('the unread divider', () => {
      * The view reads them in batches. For the last batch it reports the newest rows, including some already counted.
      */
     const pieces: readonly ChatEvent[] = [
-      { ...changeTo(), seq: 3_000, places: 3_000, skipped: { count: 2_991, first: 10 } },
-      { ...changeTo(), seq: 6_000, places: 6_000, skipped: { count: 3_000, first: 3_001 } },
+      { ...changeTo(), seq: 3_000, rowCount: 3_000, skipped: { count: 2_991, first: 10 } },
+      { ...changeTo(), seq: 6_000, rowCount: 6_000, skipped: { count: 3_000, first: 3_001 } },
       changeTo(...textRows(5_851, 6_050)),
     ].map((payload) => ({
       kind: 'rows-changed',
@@ -340,7 +343,7 @@ describe('the unread divider', () => {
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
     test('are counted once each, below a single divider', () => {
-      const attention = { dividerPlace: 10, seen: 9, unseen: 6_041, hasMissedMessages: true };
+      const attention = { dividerIndex: 10, seen: 9, unseen: 6_041, hasMissedMessages: true };
       expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
       expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
       // A snapshot may hold some of them already.
@@ -352,9 +355,9 @@ describe('the unread divider', () => {
       ['at the end of what has come', [first, write, lookAt, write, ...others]],
     ])('stay below the divider when the user writes %s', (_, events) => {
       const state = after(opened(9, 9), behind, lookAt, ...events);
-      expect(state.attention.dividerPlace).toBe(10);
+      expect(state.attention.dividerIndex).toBe(10);
       expect(after(opened(9, 9), behind, lookAt, ...events, lookAt, write).attention).toMatchObject(
-        { dividerPlace: null, unseen: 0 },
+        { dividerIndex: null, unseen: 0 },
       );
     });
   });
@@ -363,13 +366,13 @@ describe('the unread divider', () => {
     const members = [{ ...member(1), voter: true, joined: 10 }];
     const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
     const events = [opened(9, null), joined, final(10), final(11)];
-    expect(after(...events).attention).toMatchObject({ dividerPlace: 11, unseen: 1 });
+    expect(after(...events).attention).toMatchObject({ dividerIndex: 11, unseen: 1 });
     expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unseen: 0 });
   });
 
   test('missed messages after a snapshot’s unread ones do not move the divider', () => {
     expect(after(opened(9, 6), lookAt, missed(10)).attention).toMatchObject({
-      dividerPlace: 7,
+      dividerIndex: 7,
       seen: 9,
     });
   });
@@ -395,7 +398,7 @@ describe('the unread divider', () => {
       ],
     ],
   ] as const)('not counted as missed: %s', (_, events) => {
-    expect(after(...events).attention).toMatchObject({ dividerPlace: null, unseen: 0 });
+    expect(after(...events).attention).toMatchObject({ dividerIndex: null, unseen: 0 });
   });
 });
 
@@ -407,7 +410,7 @@ describe('phases', () => {
       phase: { kind: 'start' },
       status: null,
       draft: '',
-      conversation: { places: 0 },
+      conversation: { rowCount: 0 },
     });
   });
 
@@ -429,12 +432,12 @@ describe('phases', () => {
 
   test('a repeated open phase or the ended phase keeps the conversation', () => {
     const again = after(opened(3), { kind: 'phase-changed', payload: openPhase() });
-    expect(again.conversation.places).toBe(3);
+    expect(again.conversation.rowCount).toBe(3);
     const ended = after(opened(3), {
       kind: 'phase-changed',
       payload: { kind: 'ended', error: null },
     });
-    expect(ended.conversation.places).toBe(3);
+    expect(ended.conversation.rowCount).toBe(3);
   });
 });
 
@@ -446,7 +449,7 @@ test('simple events update their fields', () => {
     { kind: 'error-reported', payload: error },
     { kind: 'settings-chosen', settings: chosen },
     { kind: 'status-changed', payload: status({ pending: 4 }) },
-    { kind: 'viewport-moved', place: 1 },
+    { kind: 'viewport-moved', rowIndex: 1 },
   );
   expect(state).toMatchObject({ notice: error, app: { settings: chosen }, status: { pending: 4 } });
   expect(applyEvent(state, { kind: 'fields-set', notice: null }).notice).toBeNull();

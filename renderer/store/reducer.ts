@@ -41,7 +41,7 @@ import {
   withRows,
   withViewport,
 } from './conversation/conversation.ts';
-import { loadedRow, placeOf } from './conversation/references.ts';
+import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, isSelf } from './selectors.ts';
 
@@ -61,7 +61,7 @@ type OwnEvent =
     }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
   | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
-  | { readonly kind: 'viewport-moved'; readonly place: RowIndex }
+  | { readonly kind: 'viewport-moved'; readonly rowIndex: RowIndex }
   | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
       readonly kind: 'referenced-loaded';
@@ -96,7 +96,7 @@ type PlainField =
 const NOTHING_SEEN: AttentionState = {
   isViewingEnd: false,
   seen: 0,
-  dividerPlace: null,
+  dividerIndex: null,
   dividerMessage: null,
   isDividerStale: false,
   cameAt: null,
@@ -215,7 +215,7 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
     case 'rows-loaded':
       return { ...state, conversation: withRows(state.conversation, event.rows) };
     case 'viewport-moved':
-      return { ...state, conversation: withViewport(state.conversation, event.place) };
+      return { ...state, conversation: withViewport(state.conversation, event.rowIndex) };
     case 'selection-changed':
       return applySelection(state, event.selection);
     case 'referenced-loaded':
@@ -241,9 +241,9 @@ function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
 
 /** Jumps to a message if it is loaded. Otherwise the group opens at the first unread message, as usual. */
 function applyWanted(state: ChatState, message: MessageId): ChatState {
-  const place = placeOf(state.conversation, message);
-  if (place === null) return state;
-  return { ...state, destination: { kind: 'row', place, keepsOrigin: false } };
+  const rowIndex = rowIndexOf(state.conversation, message);
+  if (rowIndex === null) return state;
+  return { ...state, destination: { kind: 'row', rowIndex, keepsOrigin: false } };
 }
 
 function applyFile(state: ChatState, file: FileState): ChatState {
@@ -373,8 +373,8 @@ function attentionAt(
   { status, unread }: GroupSnapshot,
   conversation: ChatState['conversation'],
 ): AttentionState {
-  const { foldedPending, places } = conversation;
-  if (unread === null) return { ...NOTHING_SEEN, seen: places, firstVisit: true };
+  const { foldedPending, rowCount } = conversation;
+  if (unread === null) return { ...NOTHING_SEEN, seen: rowCount, firstVisit: true };
   const { count, first } = unread;
   const ids = new Set(unread.pending);
   const opening = { ...NOTHING_SEEN, firstVisit: unread.isFirstVisit === true };
@@ -383,8 +383,8 @@ function attentionAt(
   );
   const attention = {
     ...opening,
-    seen: first === null ? places : first - 1,
-    dividerPlace: first,
+    seen: first === null ? rowCount : first - 1,
+    dividerIndex: first,
     dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
     hasMissedMessages: first !== null || pending.length > 0,
     unseen: count + pending.length,
@@ -400,7 +400,7 @@ function keptAttention(
   { attention, conversation }: ChatState,
   snapshot: GroupSnapshot,
 ): Partial<AttentionState> {
-  const { cameAt, dividerPlace, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
+  const { cameAt, dividerIndex, dividerMessage, isDividerStale, leftAt, isViewingEnd } = attention;
   const isAllRead = snapshot.unread?.count === 0 && snapshot.unread.pending === undefined;
   const keepsDivider =
     isAllRead && snapshot.conversation.rowGeneration === conversation.rowGeneration;
@@ -408,7 +408,7 @@ function keptAttention(
     cameAt,
     leftAt,
     isViewingEnd,
-    ...(keepsDivider && { dividerPlace, dividerMessage, isDividerStale }),
+    ...(keepsDivider && { dividerIndex, dividerMessage, isDividerStale }),
   };
 }
 
@@ -425,7 +425,7 @@ function withVisit(
 /** Incoming messages from other members: a single one, or a batch whose rows are not loaded. */
 interface Incoming {
   readonly id: MessageId | null;
-  readonly place: RowIndex;
+  readonly rowIndex: RowIndex;
   readonly seq: Seq;
   readonly count: number;
   /** Unknown for a batch. */
@@ -436,14 +436,14 @@ interface Incoming {
 function incomingIn(
   { isShifted, readTo = 0, rows, skipped, topic }: RowsChange,
   self: PersonKey | null,
-  { places, seq: last }: ChatState['conversation'],
+  { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
   const fromOthers = rows.filter(({ author, kind }) => {
     return (kind === 'text' || kind === 'unknown') && author !== self;
   });
-  const incoming = fromOthers.map(({ id, place, sentAt, seq }): Incoming => ({
+  const incoming = fromOthers.map(({ id, rowIndex, sentAt, seq }): Incoming => ({
     id,
-    place,
+    rowIndex,
     sentAt,
     seq,
     count: 1,
@@ -452,10 +452,10 @@ function incomingIn(
   // the batch contains no read messages, so it also starts after `readTo`.
   const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
   if (skipped !== null)
-    incoming.unshift({ ...skipped, id: null, place: skipped.first, seq: start });
+    incoming.unshift({ ...skipped, id: null, rowIndex: skipped.first, seq: start });
   // Moving a message shifts old rows past the previous end, so compare sequence numbers instead.
   return incoming.filter(
-    ({ place, seq }) => seq > readTo && (isShifted === true ? seq > last : place > places),
+    ({ rowIndex, seq }) => seq > readTo && (isShifted === true ? seq > last : rowIndex > rowCount),
   );
 }
 
@@ -521,12 +521,12 @@ function attentionAfterPending(
   incoming: readonly PendingMessageRow[],
 ): AttentionState {
   const { attention } = state;
-  const { dividerPlace, isDividerStale, isViewingEnd, unseen } = attention;
+  const { dividerIndex, isDividerStale, isViewingEnd, unseen } = attention;
   const missed = incoming.find((row) => !isHistory(state, row) && isMissed(state, row.sentAt));
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   if (incoming[0] === undefined || (isViewingEnd && !hasMissedMessages)) return attention;
   const first = isViewingEnd ? missed : incoming[0];
-  const moves = dividerPlace === null || isDividerStale || (missed === undefined && unseen === 0);
+  const moves = dividerIndex === null || isDividerStale || (missed === undefined && unseen === 0);
   const divider = first !== undefined &&
     moves && { dividerMessage: first.id, isDividerStale: false };
   return { ...attention, ...divider, hasMissedMessages, unseen: unseen + incoming.length };
@@ -552,7 +552,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // While `isViewingEnd`, live messages count as seen; a catch-up may deliver more than fits on screen.
   const next: AttentionState =
     attention.isViewingEnd && !hasMissedMessages
-      ? { ...attention, seen: conversation.places }
+      ? { ...attention, seen: conversation.rowCount }
       : {
           ...attention,
           hasMissedMessages,
@@ -588,15 +588,15 @@ function dividerAfter(
   incoming: readonly Incoming[],
   missed: Incoming | undefined,
 ): Partial<AttentionState> {
-  const { dividerPlace, dividerMessage, isDividerStale, isViewingEnd, seen, unseen } = attention;
+  const { dividerIndex, dividerMessage, isDividerStale, isViewingEnd, seen, unseen } = attention;
   const first = isViewingEnd ? missed : incoming[0];
   if (first === undefined) return {};
-  if (dividerPlace !== null && !isDividerStale) {
+  if (dividerIndex !== null && !isDividerStale) {
     // The divider marks a row that the user has not seen yet.
-    const isStanding = dividerMessage === null ? seen < dividerPlace : unseen > 0;
+    const isStanding = dividerMessage === null ? seen < dividerIndex : unseen > 0;
     if (isStanding || missed !== undefined) return {};
   }
-  return { dividerPlace: first.place, dividerMessage: null, isDividerStale: false };
+  return { dividerIndex: first.rowIndex, dividerMessage: null, isDividerStale: false };
 }
 
 /** Viewing the end resets the unread count. The divider stays until messages arrive while the user is not looking. */
@@ -605,7 +605,13 @@ function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
   if (isViewingEnd === attention.isViewingEnd && !(isViewingEnd && attention.hasMissedMessages))
     return state;
   const next: AttentionState = isViewingEnd
-    ? { ...attention, isViewingEnd, seen: conversation.places, hasMissedMessages: false, unseen: 0 }
+    ? {
+        ...attention,
+        isViewingEnd,
+        seen: conversation.rowCount,
+        hasMissedMessages: false,
+        unseen: 0,
+      }
     : { ...attention, isViewingEnd };
   return { ...state, attention: next };
 }
@@ -615,8 +621,8 @@ function applyReadElsewhere(state: ChatState, unread: number): ChatState {
   const { attention, conversation } = state;
   if (unread >= attention.unseen) return state;
   const allRead = {
-    seen: conversation.places,
-    dividerPlace: null,
+    seen: conversation.rowCount,
+    dividerIndex: null,
     dividerMessage: null,
     hasMissedMessages: false,
   };
@@ -625,9 +631,9 @@ function applyReadElsewhere(state: ChatState, unread: number): ChatState {
 
 /** Sending removes the unread divider, unless missed messages remain unseen. */
 function clearDivider(state: ChatState): ChatState {
-  const { dividerPlace, hasMissedMessages } = state.attention;
-  if (dividerPlace === null || hasMissedMessages || isCatchingUp(state)) return state;
-  return { ...state, attention: { ...state.attention, dividerPlace: null, dividerMessage: null } };
+  const { dividerIndex, hasMissedMessages } = state.attention;
+  if (dividerIndex === null || hasMissedMessages || isCatchingUp(state)) return state;
+  return { ...state, attention: { ...state.attention, dividerIndex: null, dividerMessage: null } };
 }
 
 /** Whether other peers have final messages that this peer still lacks. */

@@ -41,7 +41,7 @@ export interface FakeAnswers {
   /** Returned for any selected group. */
   snapshot: GroupSnapshot;
   /** The row at a position, for `load-rows`. */
-  row: (place: RowIndex) => Row;
+  row: (rowIndex: RowIndex) => Row;
   /** Rows that can be looked up by message id. */
   far: readonly Row[];
   details: MessageDetails | null;
@@ -136,7 +136,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   }
 
   function load(from: RowIndex, limit: number): readonly Row[] {
-    const to = Math.min(answers.snapshot.conversation.places, from + limit - 1);
+    const to = Math.min(answers.snapshot.conversation.rowCount, from + limit - 1);
     return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => answers.row(from + i));
   }
 
@@ -193,7 +193,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     searchAllGroups: () => answers.listing,
     getBookmarks: () => answers.listing,
     // In the fixtures, a row's position equals its sequence number.
-    findPlace: ({ seq }) => seq,
+    findRowIndex: ({ seq }) => seq,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,
     hasTray: () => answers.hasTray,

@@ -89,16 +89,16 @@ export function club(): PeerStatus {
 }
 
 /** A message from peer 2 whose sequence number equals its position. */
-export function textRow(place: RowIndex, part: Partial<Row & { text: string }> = {}): Row {
+export function textRow(rowIndex: RowIndex, part: Partial<Row & { text: string }> = {}): Row {
   return {
-    place,
-    seq: place,
-    id: `m${place}`,
+    rowIndex,
+    seq: rowIndex,
+    id: `m${rowIndex}`,
     author: keyOf(2),
-    sentAt: SAMPLE_NOW + place * 1000,
+    sentAt: SAMPLE_NOW + rowIndex * 1000,
     protocol: null,
     kind: 'text',
-    text: `message ${place}`,
+    text: `message ${rowIndex}`,
     ...part,
   } as Row;
 }
@@ -114,8 +114,8 @@ export function foundedRow(part: Partial<Row> = {}): Row {
 }
 
 /** These peers join the group. */
-export function joinedRow(place: RowIndex, ids: readonly PeerId[]): Row {
-  const { text: _, ...row } = textRow(place) as Row & { text: string };
+export function joinedRow(rowIndex: RowIndex, ids: readonly PeerId[]): Row {
+  const { text: _, ...row } = textRow(rowIndex) as Row & { text: string };
   return { ...row, kind: 'joined', people: ids.map(keyOf) } as Row;
 }
 
@@ -134,7 +134,7 @@ export function conversationOf(
   part: Partial<ConversationView> = {},
 ): ConversationView {
   const last = rows.at(-1);
-  const ends = { seq: last?.seq ?? 0, places: last?.place ?? 0 };
+  const ends = { seq: last?.seq ?? 0, rowCount: last?.rowIndex ?? 0 };
   return { rowGeneration: 1, ...ends, end: null, rows, ...part };
 }
 

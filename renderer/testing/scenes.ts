@@ -83,14 +83,14 @@ const a = 1;
 *em* ~~struck~~ \`code\` [label](https://a.example/x) and [b.example](https://a.example/y)`;
 
 /** A deterministic endless conversation. */
-export function historyRow(last: RowIndex, end: number): (place: RowIndex) => Row {
-  return (place) => {
-    const sentAt = end - (last - place) * 47_000;
-    if (place === 1) return foundedRow({ sentAt });
-    if (place <= 3) return { ...joinedRow(place, [place]), sentAt };
-    const protocol = place === last - 6 ? protocolRun(place - 1, place - 1) : null;
-    const [author, text] = TALK[place % TALK.length] ?? [1, ''];
-    return textRow(place, { author: keyOf(author), text, sentAt, protocol });
+export function historyRow(last: RowIndex, end: number): (rowIndex: RowIndex) => Row {
+  return (rowIndex) => {
+    const sentAt = end - (last - rowIndex) * 47_000;
+    if (rowIndex === 1) return foundedRow({ sentAt });
+    if (rowIndex <= 3) return { ...joinedRow(rowIndex, [rowIndex]), sentAt };
+    const protocol = rowIndex === last - 6 ? protocolRun(rowIndex - 1, rowIndex - 1) : null;
+    const [author, text] = TALK[rowIndex % TALK.length] ?? [1, ''];
+    return textRow(rowIndex, { author: keyOf(author), text, sentAt, protocol });
   };
 }
 
@@ -494,7 +494,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   club: () => {
     const { snapshot: shown, ...others } = talk(1234, { status: club() });
     const rows = shown?.conversation.rows.map((one) =>
-      one.place === 1230 ? ({ ...one, kind: 'hidden', by: keyOf(1) } as Row) : one,
+      one.rowIndex === 1230 ? ({ ...one, kind: 'hidden', by: keyOf(1) } as Row) : one,
     );
     return {
       ...others,

@@ -16,7 +16,13 @@ import {
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
 import { type IsSigned, type Payload, payloadOf } from '../record/payload.ts';
-import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record.ts';
+import {
+  ADMIN_GROUP_INFO,
+  GROUP_INFO,
+  HIDING,
+  MEMBER_PICTURE,
+  recordTypeOf,
+} from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
 import { PINS_MAX } from './limits.ts';
 import { type InfoChange, type PictureFile, isPermitted } from './records.ts';
@@ -180,7 +186,7 @@ export class GroupInfo {
   #stepOf(message: Message, rights: Rights, isAdmin: () => boolean): Step | null {
     const { after, author, body, id, sentAt } = message;
     const isDeletion = deletionTargetOf(body) !== null;
-    if (!isDeletion && !(TYPES.has(body[0]) && this.#isSigned(message))) return null;
+    if (!isDeletion && !(TYPES.has(recordTypeOf(body)) && this.#isSigned(message))) return null;
     // An entry's body is a slice of a large buffer, which a retained record would keep alive.
     const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
     const record = { id, device: author, by: rights.personOf(author), at: sentAt };

@@ -395,7 +395,7 @@ export interface ConversationView {
   /** The last sequence number that the view covers. */
   readonly seq: Seq;
   /** The position of the last row; 0 if there is none. */
-  readonly places: RowIndex;
+  readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
   readonly end: ProtocolSummary | null;
   /** Ordered by position. */

@@ -59,7 +59,6 @@ import {
   message,
   newOption,
   option,
-  place,
   positiveInteger,
   settings,
   text,
@@ -112,6 +111,22 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
+/** Handled by main/peer/groups/reachability.ts. */
+export const REACHABILITY_REQUESTS = {
+  /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
+  setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
+  /** Reopens the group listening on all interfaces. The choice persists. */
+  listenOnAllInterfaces: inGroup({}, formOutcome<null>),
+  /** Reopens the group with access over the internet on or off. The choice persists. */
+  setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
+};
+
+/** Handled by main/peer/groups/turned-away.ts. */
+export const TURNED_AWAY_REQUESTS = {
+  /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
+  dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
+};
+
 /** Requests about a group, open or not; handled by main/peer/groups/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
@@ -124,14 +139,6 @@ export const GROUP_REQUESTS = {
     },
     done,
   ),
-  /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
-  setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
-  /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
-  dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
-  /** Reopens the group listening on all interfaces. The choice persists. */
-  listenOnAllInterfaces: inGroup({}, formOutcome<null>),
-  /** Reopens the group with access over the internet on or off. The choice persists. */
-  setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
   /** Runs the connectivity diagnostics, outbound and inbound. Takes a few seconds. */
   runDiagnostics: inGroup({}, orNone<Finding>),
   /**
@@ -237,7 +244,7 @@ export const LISTING_REQUESTS = {
   ),
 };
 
-/** A group's mailbox; handled by main/peer/groups/mailbox/group-mailbox.ts. */
+/** A group's mailbox; handled by main/peer/groups/mailbox/mailbox-setup.ts. */
 export const MAILBOX_REQUESTS = {
   /**
    * Probes relays, and sets those that pass as the group's relays, which switches the mailbox on. `own`: addresses as
@@ -368,7 +375,10 @@ export const SAFETY_NUMBER_REQUESTS = {
 /** Reading the conversation; handled by main/peer/groups/open/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
-  loadRows: inGroup({ from: place, limit: integer(1, 500), topic: v.optional(topic) }, orNone<Row>),
+  loadRows: inGroup(
+    { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
+    orNone<Row>,
+  ),
   /** The newest final lists that are not closed, the newest first. */
   getLists: inGroup({ limit: integer(1, 100) }, orNone<Row>),
   /** The rows of these messages; messages that are not final are omitted. */
@@ -376,17 +386,17 @@ export const QUERY_REQUESTS = {
   /** Null for a message that is not final. */
   getDetails: inGroup({ message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
-  getSeqGap: inGroup({ from: place, to: place }, orNull<SeqGap>),
+  getSeqGap: inGroup({ from: positiveInteger, to: positiveInteger }, orNull<SeqGap>),
   /**
    * Full-text search, newest first (syntax: shared/view/search-text.ts); with `before`, only above that position.
    * `#1042` finds that sequence number, and `2026-12-01` the first message of that day.
    */
   search: inGroup(
-    { query: line, before: v.nullable(place), limit: integer(1, 200) },
+    { query: line, before: v.nullable(positiveInteger), limit: integer(1, 200) },
     (): SearchResult => ({ hits: [], isComplete: true }),
   ),
   /** The position of the row with this sequence number, or of the next row: not every entry has one. */
-  findPlace: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
+  findRowIndex: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
 /** Sending and downloading attachments in an open group; handled by main/peer/groups/open/group-files.ts. */
@@ -562,6 +572,8 @@ export const SYSTEM_REQUESTS = {
 
 export const REQUESTS = {
   ...GROUP_REQUESTS,
+  ...REACHABILITY_REQUESTS,
+  ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
   ...MARK_REQUESTS,
   ...LISTING_REQUESTS,
@@ -609,6 +621,8 @@ type HandlersInGroup<Table> = {
   ) => Answer<Name> | Promise<Answer<Name>>;
 };
 
+export type ReachabilityHandlers = HandlersInGroup<typeof REACHABILITY_REQUESTS>;
+export type TurnedAwayHandlers = HandlersInGroup<typeof TURNED_AWAY_REQUESTS>;
 export type GroupHandlers = HandlersInGroup<typeof GROUP_REQUESTS>;
 export type ReadStateHandlers = HandlersInGroup<typeof READ_STATE_REQUESTS>;
 export type MarkHandlers = HandlersInGroup<typeof MARK_REQUESTS>;

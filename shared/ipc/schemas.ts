@@ -31,8 +31,6 @@ export function integer(min: number, max: number) {
 }
 
 export const positiveInteger = integer(1, Number.MAX_SAFE_INTEGER);
-/** The position of a row. */
-export const place = integer(1, Number.MAX_SAFE_INTEGER);
 
 /** A byte array sent in one IPC message. */
 export function bytes(max: number) {

@@ -3,7 +3,7 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
 import { type IsSigned, payloadOf } from '../record/payload.ts';
-import { BLOB_POINTER, FILE_SERVERS } from '../record/record.ts';
+import { BLOB_POINTER, FILE_SERVERS, recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
 import { retainableCopy } from './directory.ts';
 
@@ -33,7 +33,8 @@ export class BlobDirectory {
     roster: Pick<Roster, 'mayFinallyChooseRelays'>,
   ): void {
     this.applyPending(entry);
-    const choice = entry.body[0] === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
+    const choice =
+      recordTypeOf(entry.body) === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
     if (choice === undefined) return;
     this.#pending.delete(entry.id);
     if (roster.mayFinallyChooseRelays(entry.author, entry.seq)) this.#committed = choice;
@@ -41,7 +42,7 @@ export class BlobDirectory {
 
   applyPending(message: Message): void {
     const { author, body, id } = message;
-    if (body[0] !== FILE_SERVERS && body[0] !== BLOB_POINTER) return;
+    if (recordTypeOf(body) !== FILE_SERVERS && recordTypeOf(body) !== BLOB_POINTER) return;
     const [payload, record] = [payloadOf(body), retainableCopy(message)];
     if (payload.kind === 'file-servers' && this.#isSigned(message)) {
       this.#pending.set(id, { ...payload, record });

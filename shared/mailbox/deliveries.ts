@@ -1,7 +1,15 @@
 /** Tracks which devices have stored the user's recent records. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import { CHECKPOINT, FEATURES, LEARNER, MAILBOX_KEY, MEMBER_NAME, PUSH } from '../record/record.ts';
+import {
+  CHECKPOINT,
+  FEATURES,
+  LEARNER,
+  MAILBOX_KEY,
+  MEMBER_NAME,
+  PUSH,
+  recordTypeOf,
+} from '../record/record.ts';
 import { type Head, recipientOf } from './letter.ts';
 import type { Needs } from './needs.ts';
 import type { OwnRecord } from './state.ts';
@@ -29,7 +37,12 @@ export class Deliveries {
   }
 
   accepted({ body, id }: Message): void {
-    this.#records.push({ id, isContent: !BOOKKEEPING.has(body[0]), seq: null, deliveredTo: [] });
+    this.#records.push({
+      id,
+      isContent: !BOOKKEEPING.has(recordTypeOf(body)),
+      seq: null,
+      deliveredTo: [],
+    });
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
   }
 

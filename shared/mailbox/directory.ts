@@ -8,7 +8,7 @@ import {
   RELAYS_MAX,
 } from '../record/mailbox.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
-import { MAILBOX, MAILBOX_KEY } from '../record/record.ts';
+import { MAILBOX, MAILBOX_KEY, recordTypeOf } from '../record/record.ts';
 import type { Roster, RosterChecks } from '../record/roster.ts';
 
 /** The most devices that an envelope is sealed for. */
@@ -100,7 +100,7 @@ export class MailDirectory {
   }
 
   #payloadOf(message: Message): Payload | null {
-    const type = message.body[0];
+    const type = recordTypeOf(message.body);
     if (type !== MAILBOX && type !== MAILBOX_KEY) return null;
     return this.#checks.isSigned(message) ? payloadOf(message.body) : null;
   }

@@ -2,7 +2,7 @@
 import { must } from '../assert.ts';
 import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import { REDUCED_PICTURE } from '../record/record.ts';
+import { REDUCED_PICTURE, recordTypeOf } from '../record/record.ts';
 import type { Head } from './letter.ts';
 
 /** The maximum encoding overhead of one record or entry in a letter, on top of its body. */
@@ -68,7 +68,7 @@ export function selectMail(
   if (dueBytes === 0) return null;
   // A reduced picture never fits into the space for repeats, and would keep the messages before it from being repeated.
   const repeats = messages.filter(
-    ({ item, urgency }) => urgency === 'repeat' && item.body[0] !== REDUCED_PICTURE,
+    ({ item, urgency }) => urgency === 'repeat' && recordTypeOf(item.body) !== REDUCED_PICTURE,
   );
   tryAddAll(repeats.reverse(), space.fillBytes);
   if (from === to) from = to = entries.findLastIndex(({ urgency }) => urgency === 'repeat') + 1;

@@ -3,7 +3,7 @@ import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import type { IsSigned } from '../record/payload.ts';
 import { decodeSealedSubscription, type SealedSubscription } from '../record/push.ts';
-import { decodeRecord, PUSH } from '../record/record.ts';
+import { decodeRecord, PUSH, recordTypeOf } from '../record/record.ts';
 
 export class PushDirectory {
   readonly #isSigned: IsSigned;
@@ -34,7 +34,7 @@ export class PushDirectory {
   }
 
   #isPushRecord(message: Message): boolean {
-    return message.body[0] === PUSH && this.#isSigned(message);
+    return recordTypeOf(message.body) === PUSH && this.#isSigned(message);
   }
 
   #apply({ author, body }: Message): void {

@@ -2,7 +2,7 @@
 import type { PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { type Payload, payloadOf } from './payload.ts';
-import { INVITE, isControlRecord } from './record.ts';
+import { INVITE, isControlRecord, recordTypeOf } from './record.ts';
 
 /**
  * What the records are selected for. A `welcome` needs more of them: a peer admitted by mail may have nothing else for
@@ -52,7 +52,7 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
 export function contextSlotOf(record: Message, use: ContextUse): string | null {
   // Ordinary invites are skipped. Device invites are kept: validating a recovery admission needs the invite's record once its maker
   // is retired.
-  if (!isControlRecord(record.body) || record.body[0] === INVITE) return null;
+  if (!isControlRecord(record.body) || recordTypeOf(record.body) === INVITE) return null;
   const { kind } = payloadOf(record.body);
   if (NEEDED_IN[kind] !== 'both' && NEEDED_IN[kind] !== use) return null;
   if (kind === 'group-name') return 'group name';

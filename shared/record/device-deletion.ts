@@ -10,7 +10,7 @@ import type { MessageId, PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { type Admission, readAdmission, writeAdmission } from './membership.ts';
-import { decodeRecord, deletedIdIn, DEVICE_DELETION } from './record.ts';
+import { decodeRecord, deletedIdIn, DEVICE_DELETION, recordTypeOf } from './record.ts';
 
 /** The most admissions in one deletion. Each takes 299 bytes and three signature checks. */
 export const DEVICE_PATH_MAX = 32;
@@ -32,7 +32,7 @@ export function encodeDeviceDeletion({ by, message, path }: DeviceDeletion): Uin
 
 /** Null for a record of another type, or if malformed. */
 export function deviceDeletionIn(body: Uint8Array): DeviceDeletion | null {
-  const record = body[0] === DEVICE_DELETION ? decodeRecord(body) : null;
+  const record = recordTypeOf(body) === DEVICE_DELETION ? decodeRecord(body) : null;
   if (record === null) return null;
   const r = new ByteReader(record.content);
   const [message, by, count] = [r.uuid(), r.key(), r.u8()];

@@ -10,7 +10,7 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { nameIn } from './contents.ts';
-import { ALIAS, decodeRecord, SIGNATURE_BYTES } from './record.ts';
+import { ALIAS, decodeRecord, SIGNATURE_BYTES, recordTypeOf } from './record.ts';
 
 const GROUP_ID_BYTES = 16;
 export const ALIAS_TAG_BYTES = 16;
@@ -56,7 +56,7 @@ export class AliasDirectory {
 
   /** Returns whether the message is a new alias. */
   apply({ author, body, id }: Message): boolean {
-    const content = body[0] === ALIAS ? decodeRecord(body)?.content : undefined;
+    const content = recordTypeOf(body) === ALIAS ? decodeRecord(body)?.content : undefined;
     if (content?.length !== ALIAS_BYTES) return false;
     const aliases = this.#byAuthor.get(author) ?? new Map<string, Uint8Array>();
     if (aliases.has(id) || aliases.size >= ALIASES_MAX) return false;

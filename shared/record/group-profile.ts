@@ -6,7 +6,7 @@
 import type { Features } from '../features.ts';
 import type { MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import { DEPARTURE, FEATURES, isControlRecord } from './record.ts';
+import { DEPARTURE, FEATURES, isControlRecord, recordTypeOf } from './record.ts';
 import { type IsSigned, payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 
@@ -136,14 +136,15 @@ export class GroupProfile {
   }
 
   #trackFeatures(message: Message): boolean {
-    const payload = message.body[0] === FEATURES ? payloadOf(message.body) : null;
+    const payload = recordTypeOf(message.body) === FEATURES ? payloadOf(message.body) : null;
     if (payload?.kind !== 'features' || !this.#isSigned(message)) return false;
     this.#features.set(message.author, payload.features);
     return true;
   }
 
   #trackDeparture(message: Message): boolean {
-    if (message.body[0] !== DEPARTURE || payloadOf(message.body).kind !== 'departure') return false;
+    if (recordTypeOf(message.body) !== DEPARTURE || payloadOf(message.body).kind !== 'departure')
+      return false;
     if (this.#departed.has(message.author) || !this.#isSigned(message)) return false;
     this.#departed.add(message.author);
     return true;

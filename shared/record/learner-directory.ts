@@ -4,7 +4,7 @@ import type { Learner } from '../protocol/ready.ts';
 import type { Member, Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
 import { type IsSigned, type Payload, verifiedPayloadOf } from './payload.ts';
-import { BROWSER_POLICY, LEARNER } from './record.ts';
+import { BROWSER_POLICY, LEARNER, recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
 
 type Rights = Pick<
@@ -119,7 +119,8 @@ export class LearnerDirectory {
   }
 
   #payloadOf(message: Message): Extract<Payload, { kind: 'learner' | 'browsers' }> | null {
-    if (message.body[0] !== LEARNER && message.body[0] !== BROWSER_POLICY) return null;
+    if (recordTypeOf(message.body) !== LEARNER && recordTypeOf(message.body) !== BROWSER_POLICY)
+      return null;
     const payload = verifiedPayloadOf(message, this.#isSigned);
     return payload.kind === 'learner' || payload.kind === 'browsers' ? payload : null;
   }

@@ -121,6 +121,7 @@ import {
   REVOCATION,
   TEXT,
   TOPIC,
+  recordTypeOf,
 } from './record.ts';
 import {
   decodeTopicAssignment,
@@ -364,7 +365,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
 
 /** The topic that a topic assignment assigns to its author's next record; null for other record types. */
 export function assignedTopicIn(body: Uint8Array): TopicId | null {
-  const payload = body[0] === TOPIC_ASSIGNMENT ? payloadOf(body) : null;
+  const payload = recordTypeOf(body) === TOPIC_ASSIGNMENT ? payloadOf(body) : null;
   return payload?.kind === 'topic-assignment' ? payload.topic : null;
 }
 

@@ -246,6 +246,11 @@ function saltAt(bytes: Uint8Array): number | null {
   return bytes.length - at >= (isErased(bytes) ? DIGEST_BYTES : SALT_BYTES) ? at : null;
 }
 
+/** The type byte, with the {@link ERASED} bit if it is set. Undefined if there is no record. */
+export function recordTypeOf(bytes: Uint8Array | undefined): number | undefined {
+  return bytes?.[0];
+}
+
 export function isErased(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & ERASED) !== 0;
 }

@@ -10,7 +10,7 @@ import { Admins, ForkHistory } from './admins.ts';
 import { decodeDirectTerms, type DirectTerms } from './direct.ts';
 import type { Admission, Appointment, Invite, MadeInvite } from './membership.ts';
 import { payloadOf } from './payload.ts';
-import { decodeRecord, DIRECT, REMOVAL } from './record.ts';
+import { decodeRecord, DIRECT, REMOVAL, recordTypeOf } from './record.ts';
 
 /** A device's admission, as recorded in the log. */
 export interface AdmittedMember {
@@ -125,13 +125,15 @@ export class RosterState {
 
   /** Whether this device's person is in the group, even if all their devices are retired. */
   hasPersonOf(device: PeerKey): boolean {
-    return this.admittedDevices.has(device) && this.removed.get(device)?.body[0] !== REMOVAL;
+    return (
+      this.admittedDevices.has(device) && recordTypeOf(this.removed.get(device)?.body) !== REMOVAL
+    );
   }
 
   /** Applies a membership record. Records by non-members are ignored. */
   apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
     if (!this.isMember(message.author)) return;
-    if (message.body[0] === DIRECT) return this.#becomeDirect(message);
+    if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
     const payload = payloadOf(message.body);
     switch (payload.kind) {
       case 'invite':

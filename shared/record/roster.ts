@@ -32,6 +32,7 @@ import {
   needsAdmin,
   DEVICE_INVITE,
   RETIREMENT,
+  recordTypeOf,
 } from './record.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
@@ -130,10 +131,11 @@ export class Roster {
   #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isDepartureOrReturn =
-      body[0] === DEPARTURE || (body[0] === MEMBER_NAME && this.#departed.has(author));
+      recordTypeOf(body) === DEPARTURE ||
+      (recordTypeOf(body) === MEMBER_NAME && this.#departed.has(author));
     if (!isDepartureOrReturn || payloadOf(body).kind === 'void' || !this.#checks.isSigned(message))
       return;
-    if (body[0] === MEMBER_NAME) {
+    if (recordTypeOf(body) === MEMBER_NAME) {
       this.#departed.delete(author);
       return;
     }
@@ -197,7 +199,7 @@ export class Roster {
   }
 
   #isMembershipRecord(message: Message): boolean {
-    const type = message.body[0] ?? 0;
+    const type = recordTypeOf(message.body) ?? 0;
     if (type === DIRECT) return this.#checks.isSigned(message);
     const isDeviceRecord = type >= DEVICE_INVITE && type <= RETIREMENT;
     return (
@@ -217,7 +219,7 @@ export class Roster {
   /** The roster's verdicts that the fold needs for the entries from `seq` on. */
   decisionsFrom(seq: Seq): Decisions {
     const removals = [...this.#final.removed.values()]
-      .filter(({ body }) => body[0] !== RETIREMENT)
+      .filter(({ body }) => recordTypeOf(body) !== RETIREMENT)
       .map(({ id }) => id);
     const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
     return {
@@ -294,7 +296,9 @@ export class Roster {
 
   /** A device stays retired if its person is removed later. */
   isRetired(device: PeerKey): boolean {
-    return this.isFinallyRetired(device) || this.removed.get(device)?.body[0] === RETIREMENT;
+    return (
+      this.isFinallyRetired(device) || recordTypeOf(this.removed.get(device)?.body) === RETIREMENT
+    );
   }
 
   isFinallyRetired(device: PeerKey): boolean {

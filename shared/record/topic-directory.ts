@@ -11,7 +11,7 @@ import {
 } from '../model.ts';
 import { sanitizeLine } from '../sanitize-line.ts';
 import type { Message } from '../protocol/types.ts';
-import { TOPIC } from './record.ts';
+import { TOPIC, recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
 import { type IsSigned, verifiedPayloadOf } from './payload.ts';
 import type { TopicAction } from './topic.ts';
@@ -79,7 +79,8 @@ export class Topics {
   }
 
   #actIn(message: Message): TopicAction | null {
-    const payload = message.body[0] === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
+    const payload =
+      recordTypeOf(message.body) === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
     return payload?.kind === 'topic' ? payload : null;
   }
 

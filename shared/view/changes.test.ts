@@ -111,7 +111,7 @@ test('pending messages are folded on top of the final rows', () => {
     { ...base, id: 'e', kind: 'text', text: 'Mine?', isUnsigned: true },
     { ...base, id: 'h', kind: 'text', text: 'To you', re: 'a' },
   ]);
-  const old = { id: 'z', author: 'ada', sentAt: 1, place: 3, seq: 4, protocol: null } as const;
+  const old = { id: 'z', author: 'ada', sentAt: 1, rowIndex: 3, seq: 4, protocol: null } as const;
   const row: Row = { ...old, kind: 'text', text: 'Old' };
   expect(rowAfter(row, changes.get('z') ?? [])).toEqual({ ...old, kind: 'erased' });
   const others = { ...row, author: 'ben' };

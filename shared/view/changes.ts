@@ -91,8 +91,8 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberGone
     case 'text':
     case 'hidden':
     case 'unknown': {
-      const { arrivedAt, author, id, place, protocol, sentAt, seq, topic: _, ...content } = row;
-      const base = { place, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
+      const { arrivedAt, author, id, rowIndex, protocol, sentAt, seq, topic: _, ...content } = row;
+      const base = { rowIndex, seq, id, author, sentAt, protocol, ...topicAfter(row, changes) };
       const late = arrivedAt !== undefined && { arrivedAt };
       return { ...base, ...late, ...contentAfterChanges(content, author, changes) };
     }

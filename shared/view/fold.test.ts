@@ -39,11 +39,11 @@ test('messages and first joins get consecutively numbered rows', () => {
     story([1], 'leader', says(1, 1, 'Hello'), [1, 2], says(2, 2, 'Hi'), [1], [1, 2, 3]),
   );
   expect(rows).toMatchObject([
-    { place: 1, seq: 1, kind: 'founded', author: ada, protocol: null },
-    { place: 2, seq: 3, kind: 'text', id: idOf(1), author: ada, text: 'Hello' },
-    { place: 3, seq: 4, kind: 'joined', people: [ben] },
-    { place: 4, seq: 5, kind: 'text', author: ben, text: 'Hi', sentAt: 2 },
-    { place: 5, seq: 7, kind: 'joined', people: [clara] },
+    { rowIndex: 1, seq: 1, kind: 'founded', author: ada, protocol: null },
+    { rowIndex: 2, seq: 3, kind: 'text', id: idOf(1), author: ada, text: 'Hello' },
+    { rowIndex: 3, seq: 4, kind: 'joined', people: [ben] },
+    { rowIndex: 4, seq: 5, kind: 'text', author: ben, text: 'Hi', sentAt: 2 },
+    { rowIndex: 5, seq: 7, kind: 'joined', people: [clara] },
   ]);
 });
 
@@ -83,9 +83,9 @@ test('a changed name gets a row, and only a member can set their own name', () =
   );
   const { changes } = foldEntries(EMPTY_VIEW, log, ({ id }) => id !== idOf(5));
   expect(changes.slice(1)).toMatchObject([
-    { row: { kind: 'group-name', name: 'Lake weekend', place: 2 } },
-    { row: { kind: 'member-name', name: 'Ben', was: 'peer 2', place: 3 } },
-    { row: { kind: 'member-name', name: 'Benjamin', was: 'Ben', place: 4 } },
+    { row: { kind: 'group-name', name: 'Lake weekend', rowIndex: 2 } },
+    { row: { kind: 'member-name', name: 'Ben', was: 'peer 2', rowIndex: 3 } },
+    { row: { kind: 'member-name', name: 'Benjamin', was: 'Ben', rowIndex: 4 } },
   ]);
 });
 
@@ -160,12 +160,12 @@ test('a change of a message has no row, and counts only if it is signed', () => 
   const { changes, state } = foldEntries(EMPTY_VIEW, log, ({ id }) => id !== idOf(6));
   const message = idOf(1);
   expect(changes.slice(2)).toMatchObject([
-    { row: { kind: 'text', text: 'What?', re: message, place: 3 } },
+    { row: { kind: 'text', text: 'What?', re: message, rowIndex: 3 } },
     { kind: 'edit', message, author: ada, text: 'Hoops', seq: 4 },
     { kind: 'reaction', message, author: ben, emoji: '👍', isOn: true, seq: 5 },
     { kind: 'deletion', message, author: ada, seq: 6 },
   ]);
-  expect(state.places).toBe(3);
+  expect(state.rowCount).toBe(3);
 });
 
 test('a fork gets a row that names its author', () => {
@@ -179,7 +179,7 @@ test('a fork gets a row that names its author', () => {
 
 test('a view that begins in the middle has messages only', () => {
   const log = story([1], says(1, 1, 'old'), [1, 2], says(2, 2, 'new'));
-  expect(rowsOf(log.slice(2), viewAfter(2))).toMatchObject([{ place: 1, text: 'new' }]);
+  expect(rowsOf(log.slice(2), viewAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);
 });
 
 /** Builds an entry's content from its index. */

@@ -19,12 +19,12 @@ import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
-/** The fold's accumulator. It is stored in `view.db` as JSON, so renaming a key needs a new view version. */
+/** The fold's accumulator. It is stored in `view.db` as JSON, so its keys are part of that file's format. */
 export interface ViewState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;
   /** The row count, which is also the index of the last row. */
-  readonly places: RowIndex;
+  readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolSummary | null;
   readonly groupName: string;
@@ -37,10 +37,10 @@ export interface ViewState {
   /** Null in a view that starts mid-log, which can't determine who is new. */
   readonly voters: readonly PeerKey[] | null;
   /** Topic assignments whose message has not been folded yet, by the device that wrote them. */
-  readonly filings: Readonly<TopicAssignments>;
+  readonly topicAssignments: Readonly<TopicAssignments>;
 }
 
-interface KnownPerson {
+export interface KnownPerson {
   readonly name: string;
   /** `name` comes from a `member-name` record, which overrides the name in voter sets. */
   readonly hasSaid: boolean;
@@ -56,16 +56,16 @@ const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false
 
 export const EMPTY_VIEW: ViewState = {
   seq: 0,
-  places: 0,
+  rowCount: 0,
   end: null,
   groupName: '',
   people: {},
   voters: [],
-  filings: {},
+  topicAssignments: {},
 };
 
 /**
- * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from place
+ * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from row index
  * 1.
  */
 export function viewAfter(seq: Seq): ViewState {
@@ -81,7 +81,7 @@ export type FoldChange =
 /** The state during one batch. Its maps are private copies, and are mutated in place. */
 type BatchState = ViewState & {
   readonly people: Record<PersonKey, KnownPerson>;
-  readonly filings: TopicAssignments;
+  readonly topicAssignments: TopicAssignments;
 };
 
 /** The state after an entry, and the change of the rows. */
@@ -111,7 +111,7 @@ export function foldEntries(
   let state: BatchState = {
     ...before,
     people: { ...before.people },
-    filings: { ...before.filings },
+    topicAssignments: { ...before.topicAssignments },
   };
   for (const entry of entries) {
     const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decisions);
@@ -165,7 +165,7 @@ function foldMessage(
   const { byAdmins, members, deviceOnlyDepartures } = decisions;
   const entry = withPersonAsAuthor(signed, decisions);
   const assignedTopic = assignedTopicIn(entry.body);
-  const topic = topicOf(state.filings, signed, assignedTopic);
+  const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be stolen, so its records count as unsigned.
@@ -343,9 +343,9 @@ function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): St
 /** Appends a row, and attaches the protocol events since the previous one. */
 function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row, 'topic'>): Step {
   const { author, id, sentAt, seq } = entry;
-  const place = state.places + 1;
-  const row: Row = { place, seq, id, author, sentAt, protocol: state.end, ...content };
-  return { state: { ...state, places: place, end: null }, change: { kind: 'added', row } };
+  const rowIndex = state.rowCount + 1;
+  const row: Row = { rowIndex, seq, id, author, sentAt, protocol: state.end, ...content };
+  return { state: { ...state, rowCount: rowIndex, end: null }, change: { kind: 'added', row } };
 }
 
 function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {

@@ -1,5 +1,5 @@
 /**
- * The rows of a conversation as the user sees them, each with a consecutive row index (`place`). Not every log entry produces
+ * The rows of a conversation as the user sees them, each with a consecutive row index. Not every log entry produces
  * a row, and a row's index never changes. The renderer knows these types; it never sees the log.
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
@@ -16,7 +16,7 @@ export const UNREAD_MAX = 1_000;
 export const TOPIC_UNREAD_MAX = 100;
 
 interface RowBase {
-  readonly place: RowIndex;
+  readonly rowIndex: RowIndex;
   /** Seq of the entry that produced the row. */
   readonly seq: Seq;
   readonly id: MessageId;

@@ -138,7 +138,8 @@ function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: Protoco
 function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
   if (presence.kind === 'has-read') deps.push.onReceipt(from, presence.seq);
   if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
-  else if (!deps.diagnostics.handlePresence(from, presence)) deps.presence?.seen(from, presence);
+  else if (!deps.diagnostics.handlePresence(from, presence))
+    deps.presence?.onPresence(from, presence);
 }
 
 function onRefused(

@@ -1,6 +1,6 @@
 /** The ways in which a peer shuts down: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { PeerError } from '../../../shared/model.ts';
-import { DEPARTURE, RETIREMENT } from '../../../shared/record/record.ts';
+import { DEPARTURE, RETIREMENT, recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
@@ -90,7 +90,8 @@ export class Shutdown {
     }
     const removal = group.roster?.removed.get(group.self);
     const by = status.current().members.find(({ key }) => key === removal?.author)?.name ?? null;
-    const what = removal?.body[0] === RETIREMENT ? 'retired this device in' : 'removed you from';
+    const what =
+      recordTypeOf(removal?.body) === RETIREMENT ? 'retired this device in' : 'removed you from';
     const message = `${by ?? 'An admin'} has ${what} this group. You can still read what is here.`;
     lifecycle.fail({ code: 'REMOVED', message, fatal: true, ...(by !== null && { about: by }) });
   }

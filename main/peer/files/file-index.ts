@@ -8,7 +8,7 @@ import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
-import { decodeRecord, FILE } from '../../../shared/record/record.ts';
+import { decodeRecord, FILE, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import { KnownFile } from './known-file.ts';
 
@@ -74,7 +74,7 @@ export class FileIndex {
 
   /** Returns null if the message has no file, or is already indexed. Does not check its signature. */
   add(message: Message): IndexedRecord | null {
-    if (message.body[0] !== FILE || this.#digests.has(message.id)) return null;
+    if (recordTypeOf(message.body) !== FILE || this.#digests.has(message.id)) return null;
     // A pending message stays whole in memory after its deletion, and is seen again when it becomes final.
     if (this.#deleted.has(message.id)) return null;
     const payload = payloadOf(message.body);

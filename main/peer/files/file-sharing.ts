@@ -12,7 +12,7 @@ import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { IsSigned } from '../../../shared/record/payload.ts';
-import { deletedIdIn, FILE } from '../../../shared/record/record.ts';
+import { deletedIdIn, FILE, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import type { Connections } from '../network/connections.ts';
@@ -252,7 +252,7 @@ export class FileSharing implements QuotaTenant {
 
   /** Handles a new message, pending or final. */
   apply(message: Message): void {
-    if (message.body[0] !== FILE && deletedIdIn(message.body) === null) return;
+    if (recordTypeOf(message.body) !== FILE && deletedIdIn(message.body) === null) return;
     this.#afterLoad(({ downloads, exchange, holders, preferences }) => {
       const record = this.#applyRecord(message);
       if (record === null) return;

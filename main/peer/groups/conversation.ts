@@ -43,7 +43,7 @@ const MISSED_AFTER_MS = 60_000;
 export const EMPTY_CONVERSATION_VIEW: ConversationView = {
   rowGeneration: 0,
   seq: 0,
-  places: 0,
+  rowCount: 0,
   end: null,
   rows: [],
 };
@@ -351,7 +351,7 @@ export class Conversation {
     end,
     isFresh,
     newest,
-    places,
+    rowCount,
     rows,
     seq,
     shown,
@@ -369,10 +369,10 @@ export class Conversation {
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];
-    this.#allTopics = { rowGeneration, seq, places, end, rows: lastRows(known, places) };
+    this.#allTopics = { rowGeneration, seq, rowCount, end, rows: lastRows(known, rowCount) };
     const isBehind = this.#allTopics.rows.length === 0;
     this.#emitted = isBehind
-      ? known.filter(({ place }) => place > places - CACHED_ROWS_MAX)
+      ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
       : this.#allTopics.rows;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
@@ -388,21 +388,28 @@ export class Conversation {
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */
   #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'finalized'> {
-    const { isFresh, isShifted, places, rows, skipped, topic } = change;
+    const { isFresh, isShifted, rowCount, rows, skipped, topic } = change;
     const before = isFresh ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? newRowGeneration();
-    this.#topic = { rowGeneration, topic, seq, places, end: null, rows: lastRows(known, places) };
+    this.#topic = {
+      rowGeneration,
+      topic,
+      seq,
+      rowCount,
+      end: null,
+      rows: lastRows(known, rowCount),
+    };
     return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }
 
 /** The last contiguous rows. Of two rows with the same index, the later one wins. */
-function lastRows(known: readonly Row[], places: RowIndex): readonly Row[] {
-  const byPlace = new Map(known.map((row) => [row.place, row]));
+function lastRows(known: readonly Row[], rowCount: RowIndex): readonly Row[] {
+  const byRowIndex = new Map(known.map((row) => [row.rowIndex, row]));
   const rows: Row[] = [];
-  for (let place = places; rows.length < CACHED_ROWS_MAX; place -= 1) {
-    const row = byPlace.get(place);
+  for (let rowIndex = rowCount; rows.length < CACHED_ROWS_MAX; rowIndex -= 1) {
+    const row = byRowIndex.get(rowIndex);
     if (row === undefined) break;
     rows.push(row);
   }

@@ -39,7 +39,7 @@ import {
   type GroupOpenerListener,
   type OpeningAttempt,
 } from './opening/group-opener.ts';
-import { GroupMailbox, type GroupMailboxOptions } from './mailbox/group-mailbox.ts';
+import { MailboxSetup, type MailboxSetupOptions } from './mailbox/mailbox-setup.ts';
 import type { Notifier } from './notifier.ts';
 import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import { GroupMarks } from './overview/group-marks.ts';
@@ -63,7 +63,7 @@ export interface GroupSessionOptions extends EventTranslatorOptions {
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
-  readonly relaySupply?: GroupMailboxOptions['supply'];
+  readonly relaySupply?: MailboxSetupOptions['supply'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onRefused: () => void;
 }
@@ -77,7 +77,7 @@ export class GroupSession {
   readonly readMarkSync: ReadMarkSync;
   readonly presences: PresenceTracker;
   readonly traceSharing: TraceSharing;
-  readonly mailbox: GroupMailbox;
+  readonly mailbox: MailboxSetup;
   readonly directChat: DirectChatState;
   readonly reachability: Reachability;
   readonly turnedAway: TurnedAwayList;
@@ -136,7 +136,7 @@ export class GroupSession {
       isAllowed: () => options.store.settings().shareProtocol,
       onSeenByChanged: () => this.#emitPresence(),
     });
-    this.mailbox = new GroupMailbox(ref, {
+    this.mailbox = new MailboxSetup(ref, {
       store: options.store,
       log: options.log,
       onCardChanged: options.onCardChanged,
@@ -326,13 +326,13 @@ export class GroupSession {
       readTo: () => this.presences.readTo,
       pendingReads: () => this.presences.pendingReads,
       readHere: () => this.stored?.readTo ?? 0,
-      seen: (who: PeerKey, frame: Presence) => {
+      onPresence: (who: PeerKey, frame: Presence) => {
         if (frame.kind === 'has-read') this.readMarkSync.onReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
           this.traceSharing.receive(who, frame);
         else this.presences.receive(who, frame);
       },
-      mailed: (who: PeerKey, at: number, hasReadMark: boolean) =>
+      onLetter: (who: PeerKey, at: number, hasReadMark: boolean) =>
         this.presences.trackLetter(who, at - this.clockOffsets.of(who), hasReadMark),
     };
     const listener: GroupOpenerListener = {

@@ -20,7 +20,7 @@ function payload(sentAt: number, author = self): PendingMessage {
 }
 
 function final(seq: number, sentAt: number): Row {
-  const base = { id: `m${seq}`, author: self, place: seq, protocol: null };
+  const base = { id: `m${seq}`, author: self, rowIndex: seq, protocol: null };
   return { ...base, kind: 'text', text: 'hi', seq, sentAt };
 }
 

@@ -34,7 +34,7 @@ import {
   readAdmission,
   writeAdmission,
 } from '../../../shared/record/membership.ts';
-import { TEXT } from '../../../shared/record/record.ts';
+import { TEXT, recordTypeOf } from '../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import { hmac, verifySignature } from '../keys/identity.ts';
 import { openWithKey, sealWithKey } from './envelope.ts';
@@ -122,7 +122,7 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   const greetings = r.flag() ? readMessages(r) : [];
   const signed = readSubscriptions(r).find(({ owner }) => owner === admission.who);
   if (r.error !== null || keys.member.key !== admission.who) return null;
-  if (greetings.some(({ author, body }) => author !== admission.who || body[0] !== TEXT))
+  if (greetings.some(({ author, body }) => author !== admission.who || recordTypeOf(body) !== TEXT))
     return null;
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
     ? { admission, greetings, isLearner, keys, signed, subscription }

@@ -16,7 +16,7 @@ import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Mail } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { CHECKPOINT } from '../../../shared/record/record.ts';
+import { CHECKPOINT, recordTypeOf } from '../../../shared/record/record.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { hexOf } from '../bytes.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
@@ -198,7 +198,9 @@ export class MailReader {
     const { group } = this.#deps;
     return records.flatMap((record) => {
       const payload =
-        record.body[0] === CHECKPOINT && group.isSigned(record) ? payloadOf(record.body) : null;
+        recordTypeOf(record.body) === CHECKPOINT && group.isSigned(record)
+          ? payloadOf(record.body)
+          : null;
       // A record's signature is bound to the history and not to one fork, so a CHECKPOINT record counts only for seqs before its own.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;

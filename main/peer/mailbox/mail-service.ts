@@ -229,9 +229,9 @@ export class MailService {
     if (isNewest) this.#deps.onReadMark(from, seq);
     const { pendingReads: pending } = letter;
     const hasReadMark = seq > 0 || pending !== undefined;
-    if (isNewest) this.#deps.presence?.mailed?.(from, postedAt, hasReadMark);
+    if (isNewest) this.#deps.presence?.onLetter?.(from, postedAt, hasReadMark);
     if (isNewest && hasReadMark)
-      this.#deps.presence?.seen(from, { kind: 'has-read', seq, ...(pending && { pending }) });
+      this.#deps.presence?.onPresence(from, { kind: 'has-read', seq, ...(pending && { pending }) });
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
     this.#owner.ringing.read(letter);
     this.blobs.onLetter(letter, isNewest);

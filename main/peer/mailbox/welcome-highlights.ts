@@ -10,7 +10,7 @@ import type { Text } from '../../../shared/record/contents.ts';
 import type { Decisions } from '../../../shared/record/decisions.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { assignedTopicIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
-import { LIST, PICK } from '../../../shared/record/record.ts';
+import { LIST, PICK, recordTypeOf } from '../../../shared/record/record.ts';
 import {
   contentAfterChanges,
   foldPending,
@@ -154,7 +154,7 @@ class RecordIndex {
 
   #add(record: Message): void {
     const payload = payloadOf(record.body);
-    if (record.body[0] === LIST) this.#lists.push(record);
+    if (recordTypeOf(record.body) === LIST) this.#lists.push(record);
     else if (payload.kind === 'group-info') this.#info.push({ change: payload.change, record });
     else if (payload.kind === 'departure' || payload.kind === 'removal')
       this.#leavers.push(...this.#stepsIn(record));
@@ -189,7 +189,7 @@ class RecordIndex {
   openLists(): readonly Message[] {
     const open: Message[] = [];
     for (const list of this.#lists.toReversed()) {
-      const steps = this.#stepsOf(list, ({ body }) => body[0] !== PICK);
+      const steps = this.#stepsOf(list, ({ body }) => recordTypeOf(body) !== PICK);
       if (this.#contentOf(list, steps)?.list?.isClosed === false) open.push(list);
       if (open.length === LISTS_MAX) break;
     }
@@ -205,7 +205,7 @@ class RecordIndex {
     if (records.length === 0) return [];
     const counts = (one: Message): boolean =>
       group.roster?.isMember(one.author) === true && history.hasEffect(one);
-    if (!records.every((one) => one.body[0] === PICK || counts(one))) return [];
+    if (!records.every((one) => recordTypeOf(one.body) === PICK || counts(one))) return [];
     const before = message.after === null ? undefined : await this.find(message.after);
     return before !== undefined && assignedTopicIn(before.body) !== null
       ? [before, ...records]

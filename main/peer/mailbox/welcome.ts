@@ -6,7 +6,12 @@ import { isCurrentMember, type PeerKey, type Seq } from '../../../shared/model.t
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { contextSlotOf, subjectOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { isAdmission, MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record.ts';
+import {
+  isAdmission,
+  MAILBOX,
+  REDUCED_PICTURE,
+  recordTypeOf,
+} from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
@@ -139,7 +144,7 @@ async function membershipRecords(
   const latest = new Map<string, Message>();
   const keepLatest = (record: Message): void => {
     const slot = contextSlotOf(record, 'welcome');
-    if (slot === null || (record.body[0] === MAILBOX && !choices.has(record.id))) return;
+    if (slot === null || (recordTypeOf(record.body) === MAILBOX && !choices.has(record.id))) return;
     latest.delete(slot);
     latest.set(slot, record);
   };
@@ -187,7 +192,7 @@ async function newestRecords(
   let used = bytesOf(chosen);
   for (const isPicture of [false, true]) {
     for (const record of records.toReversed()) {
-      if ((record.body[0] === REDUCED_PICTURE) !== isPicture) continue;
+      if ((recordTypeOf(record.body) === REDUCED_PICTURE) !== isPicture) continue;
       if (used + sizeOf(record) > room) break;
       used += sizeOf(record);
       newest.add(record);

@@ -5,7 +5,7 @@
 import { lazy } from '../../../shared/lazy.ts';
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { decodeRecord, NOTE } from '../../../shared/record/record.ts';
+import { decodeRecord, NOTE, recordTypeOf } from '../../../shared/record/record.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
 import { badCommandAsync } from '../replica-host/commands/command-errors.ts';
@@ -150,7 +150,7 @@ export class Notes {
 
   /** Called for each message that arrives; `seq` is null while it is pending. */
   apply(message: Message, seq: Seq | null): void {
-    if (message.body[0] !== NOTE) return;
+    if (recordTypeOf(message.body) !== NOTE) return;
     for (const subscriber of this.#subscribers) subscriber(message, seq);
   }
 
@@ -168,7 +168,7 @@ export class Notes {
       }
     }
     for (const message of pending.values()) {
-      const note = message.body[0] === NOTE ? await open(message, null) : null;
+      const note = recordTypeOf(message.body) === NOTE ? await open(message, null) : null;
       if (note !== null) yield note;
     }
   }

@@ -133,7 +133,7 @@ test('a restarted computer without a quorum still notifies', async () => {
 
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let readHere = 0;
-  const presence = { readTo: () => 0, readHere: () => readHere, seen: () => {} };
+  const presence = { readTo: () => 0, readHere: () => readHere, onPresence: () => {} };
   const { ada, join, joinPhone, knows, service } = await startGroup(presence);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [

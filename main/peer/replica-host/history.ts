@@ -8,7 +8,13 @@ import {
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
-import { isErased, isServerChoice, needsAdmin, PICK } from '../../../shared/record/record.ts';
+import {
+  isErased,
+  isServerChoice,
+  needsAdmin,
+  PICK,
+  recordTypeOf,
+} from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
 import {
   type EntryRange,
@@ -47,7 +53,7 @@ export class History {
     const { author, body } = message;
     const roster = this.#deps.group.roster;
     if (roster?.isRetired(author) === true) return false;
-    if (body[0] === PICK) return roster?.isMember(author) === true;
+    if (recordTypeOf(body) === PICK) return roster?.isMember(author) === true;
     if (isServerChoice(body)) return roster?.mayChooseRelays(author) === true;
     return !needsAdmin(body) || roster?.admins.has(author) === true;
   };

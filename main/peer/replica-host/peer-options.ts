@@ -137,9 +137,9 @@ export interface PeerOptions {
     /** The user's read position, also if it is not shared. */
     readonly readHere?: () => Seq;
     /** Receives another member's presence. */
-    readonly seen: (who: PeerKey, presence: Presence) => void;
+    readonly onPresence: (who: PeerKey, presence: Presence) => void;
     /** Another member has posted a letter at this time, by that member's clock. */
-    readonly mailed?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
+    readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
   };
 }
 

@@ -16,7 +16,7 @@ import { unpackEntries } from '../storage/write-codec.ts';
 /** Rows per read. */
 const ROWS = 500;
 
-/** The seq and place of a row that is not final. */
+/** The seq and row index of a row that is not final. */
 export const NO_SEQ = 0;
 
 /** An open conversation. */
@@ -35,7 +35,7 @@ export interface ExportSource {
   /** The last entry to export. */
   readonly commit: Seq;
   /** The position of the last row to export. */
-  readonly places: RowIndex;
+  readonly rowCount: RowIndex;
   /** Packed final entries from this sequence number on; empty once the group is closed. */
   readonly readEntries: (from: Seq) => Promise<Uint8Array>;
   /** Rows from this position on; empty once the group is closed. */
@@ -67,7 +67,7 @@ export function withPending(
     });
   return {
     ...source,
-    pendingRows: rows.map((row) => ({ ...row, place: NO_SEQ, seq: NO_SEQ, protocol: null })),
+    pendingRows: rows.map((row) => ({ ...row, rowIndex: NO_SEQ, seq: NO_SEQ, protocol: null })),
     readRows: async (from, limit) => withoutRemoved(await source.readRows(from, limit)),
     findRows: async (ids) => withoutRemoved(await source.findRows(ids)),
   };
@@ -96,7 +96,7 @@ export interface ExportRowBatch {
 
 /** All visible rows. Throws {@link ExportInterrupted}. */
 export async function* readExportRows(source: ExportSource): AsyncGenerator<ExportRowBatch> {
-  const { findRows, onRead, pendingRows = [], places, readRows } = source;
+  const { findRows, onRead, pendingRows = [], rowCount, readRows } = source;
   const pending = new Map(pendingRows.map((row) => [row.id, row]));
   const batchOf = async (rows: readonly Row[]): Promise<ExportRowBatch> => {
     const wanted = [
@@ -106,12 +106,12 @@ export async function* readExportRows(source: ExportSource): AsyncGenerator<Expo
     const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];
     return { rows, answered: new Map(parents.map((row) => [row.id, row])) };
   };
-  for (let next = 1; next <= places;) {
-    const read = await readRows(next, Math.min(ROWS, places - next + 1));
+  for (let next = 1; next <= rowCount;) {
+    const read = await readRows(next, Math.min(ROWS, rowCount - next + 1));
     if (read.length === 0) throw new ExportInterrupted();
     yield await batchOf(read);
     next += read.length;
-    onRead((next - 1) / places);
+    onRead((next - 1) / rowCount);
   }
   for (let at = 0; at < pendingRows.length; at += ROWS)
     yield await batchOf(pendingRows.slice(at, at + ROWS));

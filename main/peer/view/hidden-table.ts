@@ -32,9 +32,9 @@ export class HiddenTable {
     }
   }
 
-  /** Hides those of the rows after `place` whose hiding record came before them in the log. */
-  applyAfter(place: RowIndex): void {
-    this.#run.apply.run(place);
+  /** Hides those of the rows after `rowIndex` whose hiding record came before them in the log. */
+  applyAfter(rowIndex: RowIndex): void {
+    this.#run.apply.run(rowIndex);
   }
 
   /** The admin who hid a message; null if it is not hidden. */

@@ -104,7 +104,7 @@ function peopleOn(row: Row | undefined): unknown {
 }
 
 function textsOf(rows: readonly Row[]): readonly string[] {
-  return rows.map((row) => `${row.place} ${row.kind === 'text' ? row.text : row.kind}`);
+  return rows.map((row) => `${row.rowIndex} ${row.kind === 'text' ? row.text : row.kind}`);
 }
 
 test('a pick counts only if it is by a member, is signed, and follows its list', () => {

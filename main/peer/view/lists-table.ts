@@ -50,7 +50,7 @@ export class ListsTable {
     );
   }
 
-  /** Records that a member left at `seq`. Returns the places of the lists that they may be on. */
+  /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */
   trackDeparture(author: PersonKey, seq: Seq): readonly RowIndex[] {
     this.#run.addGone.run(seq, JSON.stringify({ kind: 'gone', author } satisfies ListStep));
     return this.#run.listsWith.all(keyBytes(author)) as RowIndex[];
@@ -62,9 +62,9 @@ export class ListsTable {
     return steps.map((step) => JSON.parse(step) as ListStep);
   }
 
-  /** The places of all lists that are neither deleted nor hidden, the newest first. */
-  places(): readonly RowIndex[] {
-    return this.#run.places.all() as RowIndex[];
+  /** The row indexes of all lists that are neither deleted nor hidden, the newest first. */
+  rowIndexes(): readonly RowIndex[] {
+    return this.#run.rowIndexes.all() as RowIndex[];
   }
 
   /**
@@ -100,7 +100,7 @@ function prepare(db: SqlDatabase) {
          UNION ALL SELECT step, seq FROM gone WHERE seq > ? AND seq <= ? ORDER BY seq`,
       )
       .pluck(),
-    places: db
+    rowIndexes: db
       .prepare(
         `SELECT place FROM rows WHERE substr(body, 1, 1) = x'04' AND kind = 0 ORDER BY place DESC`,
       )

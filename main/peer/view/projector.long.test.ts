@@ -213,13 +213,13 @@ test('a reopened view resumes where it was, and equals a rebuilt one', async () 
   const again = await readAll(folder, log);
   expect(again.wanted[0]).toBe(20);
   // The stored rows are available before any read, and changes to them are emitted.
-  expect(again.changes[0]).toMatchObject({ isFresh: true, seq: 20, places: 20 });
-  expect(again.changes.at(-1)?.rows[0]).toMatchObject({ place: 2, kind: 'erased' });
+  expect(again.changes[0]).toMatchObject({ isFresh: true, seq: 20, rowCount: 20 });
+  expect(again.changes.at(-1)?.rows[0]).toMatchObject({ rowIndex: 2, kind: 'erased' });
   const whole = await readAll(newFolder(), log);
   expect(again.rows()).toEqual(whole.rows());
   expect(whole.rows().slice(-2)).toMatchObject([
-    { place: 43, kind: 'joined', people: [keyOf(3)], protocol: { from: 43, elections: 1 } },
-    { place: 44, kind: 'text', text: 'last' },
+    { rowIndex: 43, kind: 'joined', people: [keyOf(3)], protocol: { from: 43, elections: 1 } },
+    { rowIndex: 44, kind: 'text', text: 'last' },
   ]);
   again.follower.close();
   whole.follower.close();
@@ -236,7 +236,7 @@ test("a voter set that reuses a message's id does not break the view", async () 
     [idOf(1), 'joined'],
     [idOf(2), 'text'],
   ]);
-  expect(reader.follower.answer({ kind: 'find', ids: [idOf(1)] })).toMatchObject([{ place: 2 }]);
+  expect(reader.follower.answer({ kind: 'find', ids: [idOf(1)] })).toMatchObject([{ rowIndex: 2 }]);
   reader.follower.close();
 });
 
@@ -323,7 +323,7 @@ test('later changes of a message show in its row, in any order and batching', as
     ...[right, ben.reacts(first, '🎉', false), ben.answers(first, 'There?')],
   );
   const [by, text] = [[ben.key], 'Timbuktu'];
-  const row = { place: 2, text, isEdited: true, reactions: [{ emoji: '👍', by }] };
+  const row = { rowIndex: 2, text, isEdited: true, reactions: [{ emoji: '👍', by }] };
   for (const pieces of [[told.length], told.map(({ seq }) => seq)]) {
     let length = 0;
     const reader = new Reader(newFolder(), () => told.slice(0, length));
@@ -446,7 +446,7 @@ test('a large batch emits only the newest rows, and the count of skipped message
   length = told.length;
   await reader.read(length);
   const last = reader.changes.at(-1);
-  expect(last?.rows.map(({ place }) => place)).toEqual(
+  expect(last?.rows.map(({ rowIndex }) => rowIndex)).toEqual(
     Array.from({ length: 200 }, (_, i) => 102 + i),
   );
   expect(last?.skipped).toEqual({ count: 50, first: 2 });
@@ -463,8 +463,8 @@ test('each message by others is emitted or counted exactly once, in any batching
   length = told.length;
   await reader.read(length);
   const news = reader.changes.slice(known).map(({ rows, skipped }, index) => {
-    const before = reader.changes[known + index - 1]?.places ?? 0;
-    return (skipped?.count ?? 0) + rows.filter(({ place }) => place > before).length;
+    const before = reader.changes[known + index - 1]?.rowCount ?? 0;
+    return (skipped?.count ?? 0) + rows.filter(({ rowIndex }) => rowIndex > before).length;
   });
   expect(news.length).toBeGreaterThan(1);
   expect(news.reduce((sum, count) => sum + count, 0)).toBe(3_000);
@@ -484,11 +484,11 @@ test('the newest messages are available while an old history is still being read
   (await readAll(folder, told.slice(0, 300))).follower.close();
   const reader = await readAll(folder, told);
   const [, newest] = reader.changes;
-  expect(newest).toMatchObject({ isFresh: true, seq: 6_001, places: 500 });
-  expect(newest?.rows.at(-1)).toMatchObject({ place: 500, text: 'message 6000' });
+  expect(newest).toMatchObject({ isFresh: true, seq: 6_001, rowCount: 500 });
+  expect(newest?.rows.at(-1)).toMatchObject({ rowIndex: 500, text: 'message 6000' });
   const last = reader.changes.at(-1);
-  expect(last).toMatchObject({ isFresh: true, seq: 6_001, places: 6_001 });
-  expect(last?.rows.at(-1)).toMatchObject({ place: 6_001, text: 'message 6000' });
+  expect(last).toMatchObject({ isFresh: true, seq: 6_001, rowCount: 6_001 });
+  expect(last?.rows.at(-1)).toMatchObject({ rowIndex: 6_001, text: 'message 6000' });
   reader.follower.close();
 });
 
@@ -538,7 +538,7 @@ test('search matches word prefixes, authors and dates', async () => {
   ]);
   const found = (query: string): readonly RowIndex[] => {
     const question = { kind: 'search', query, before: null, limit: 10, names } as const;
-    return (reader.follower.answer(question) as SearchResult).hits.map(({ row }) => row.place);
+    return (reader.follower.answer(question) as SearchResult).hits.map(({ row }) => row.rowIndex);
   };
   expect([found('from:"Ada (2)"'), found('from:ada')]).toEqual([
     [5, 3],
@@ -546,11 +546,11 @@ test('search matches word prefixes, authors and dates', async () => {
   ]);
   expect(reader.texts('before:2026-05-03')).toEqual(['Which café?', 'The café at the lake']);
   expect(reader.texts('caf after:2026-05-03')).toEqual(['cafés everywhere', 'See you at the Cafe']);
-  expect(reader.search('lake').hits).toMatchObject([{ marks: [[16, 20]], row: { place: 2 } }]);
-  expect(reader.search('caf', 4).hits.map(({ row }) => row.place)).toEqual([3, 2]);
+  expect(reader.search('lake').hits).toMatchObject([{ marks: [[16, 20]], row: { rowIndex: 2 } }]);
+  expect(reader.search('caf', 4).hits.map(({ row }) => row.rowIndex)).toEqual([3, 2]);
   const unread = { kind: 'unread', after: 1, self: keyOf(1), except: [idOf(2)] } as const;
   expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, mentions: 0 });
-  expect(reader.follower.answer({ kind: 'place', seq: 4 })).toBe(4);
+  expect(reader.follower.answer({ kind: 'rowIndex', seq: 4 })).toBe(4);
   reader.follower.close();
 });
 
@@ -698,7 +698,9 @@ test('a seq leads to the first row at or after it', () => {
   view.applyEntries(told, { after: Infinity, at: 0, clocks: NO_CLOCKS });
   const rows = view.rows(1, 100);
   for (let seq = 0; seq < told.length + 3; seq++)
-    expect(view.placeOf(seq)).toBe(rows.find((row) => row.seq >= seq)?.place ?? rows.length + 1);
+    expect(view.rowIndexOf(seq)).toBe(
+      rows.find((row) => row.seq >= seq)?.rowIndex ?? rows.length + 1,
+    );
   view.close();
 });
 

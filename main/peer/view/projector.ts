@@ -75,9 +75,9 @@ export class Projector {
   #commitIndexAtRead: Seq = 0;
   /** The view of the last emitted change. */
   #shown: ViewDatabase | null = null;
-  /** Rows up to this place were emitted, or skipped as too old. */
+  /** Rows up to this index were emitted, or skipped as too old. */
   #emitted: RowIndex = 0;
-  /** Messages up to this place were emitted or counted as skipped. */
+  /** Messages up to this row index were emitted or counted as skipped. */
   #counted: RowIndex = 0;
   /** See {@link LogChunk.readTo}. */
   #readTo: Seq = 0;
@@ -196,7 +196,7 @@ export class Projector {
     }
     const newest = this.#inMemory;
     // The in-memory view is bounded, in case another long history arrives during the catch-up.
-    const isFull = newest === null || newest.places >= LAG_THRESHOLD;
+    const isFull = newest === null || newest.rowCount >= LAG_THRESHOLD;
     const next = !isFull && newest.seq < commitIndex ? newest : onDisk;
     const hasBacklog =
       next === onDisk && (next.seq < commitIndex ? !isFull : onDisk.unindexed > INDEX_BATCH);
@@ -248,22 +248,24 @@ export class Projector {
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
-    const { end, places, seq } = view;
+    const { end, rowCount, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
     const emitted = isFresh ? 0 : this.#emitted;
     const isBehind = this.#commitIndex !== null && seq < this.#commitIndex;
-    const from = isBehind ? places + 1 : Math.max(emitted, places - EMITTED_ROWS_MAX) + 1;
+    const from = isBehind ? rowCount + 1 : Math.max(emitted, rowCount - EMITTED_ROWS_MAX) + 1;
     const skipped = isFresh ? null : this.#skippedBefore(view, from);
-    this.#emitted = isBehind ? emitted : places;
-    this.#counted = places;
-    const old = changed.filter((place) => place < from).flatMap((place) => view.rows(place, 1));
+    this.#emitted = isBehind ? emitted : rowCount;
+    this.#counted = rowCount;
+    const old = changed
+      .filter((rowIndex) => rowIndex < from)
+      .flatMap((rowIndex) => view.rows(rowIndex, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
     this.#handlers.changed({
       isFresh,
       seq,
-      places,
+      rowCount,
       end,
       rows,
       skipped,
@@ -273,10 +275,10 @@ export class Projector {
     });
   }
 
-  #skippedBefore(view: ViewDatabase, place: RowIndex): ViewChange['skipped'] {
-    if (place <= this.#counted + 1) return null;
-    const after = Math.max(this.#counted, view.placeOf(this.#readTo + 1) - 1);
-    return view.messagesBetween(after, place, this.#source.self);
+  #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewChange['skipped'] {
+    if (rowIndex <= this.#counted + 1) return null;
+    const after = Math.max(this.#counted, view.rowIndexOf(this.#readTo + 1) - 1);
+    return view.messagesBetween(after, rowIndex, this.#source.self);
   }
 
   #query(view: ViewDatabase, query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
@@ -285,9 +287,9 @@ export class Projector {
         const { from, limit, topic } = query;
         return topic === undefined ? view.rows(from, limit) : view.rowsIn(topic, from, limit);
       }
-      case 'place': {
-        const place = view.placeOf(query.seq);
-        return query.topic === undefined ? place : view.countIn(query.topic, place) + 1;
+      case 'rowIndex': {
+        const rowIndex = view.rowIndexOf(query.seq);
+        return query.topic === undefined ? rowIndex : view.countIn(query.topic, rowIndex) + 1;
       }
       case 'unread':
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.unread(query);
@@ -372,7 +374,7 @@ export function emptyAnswerFor({ kind }: ViewQuery): ViewAnswers[ViewQuery['kind
     case 'show':
     case 'details':
       return null;
-    case 'place':
+    case 'rowIndex':
       return 1;
     case 'unread':
       return { count: 0, first: null, mentions: 0 };

@@ -20,7 +20,7 @@ CREATE TABLE proofs (place INTEGER PRIMARY KEY, after BLOB, head BLOB NOT NULL, 
 `;
 
 type UnverifiedText = [
-  place: RowIndex,
+  rowIndex: RowIndex,
   author: Uint8Array,
   sentAt: number,
   after: Uint8Array | null,
@@ -40,24 +40,24 @@ export class ProofsTable {
   /** `contentBytes`: the length of the record's content, which is in the row. */
   add(row: Row, { after, author, body }: Entry, contentBytes: number): void {
     if (row.kind === 'text' && row.isUnsigned === true) {
-      this.#run.markForged.run(row.place);
+      this.#run.markForged.run(row.rowIndex);
       return;
     }
     const signer = author === row.author ? null : keyBytes(author);
     const head = body.subarray(0, body.length - contentBytes);
-    this.#run.add.run(row.place, after === null ? null : idBytes(after), head, signer);
+    this.#run.add.run(row.rowIndex, after === null ? null : idBytes(after), head, signer);
   }
 
-  remove(place: RowIndex): void {
-    this.#run.remove.run(place, place);
+  remove(rowIndex: RowIndex): void {
+    this.#run.remove.run(rowIndex, rowIndex);
   }
 
-  /** The place (row index) of the oldest unverified message; null if there is none. */
+  /** The index of the oldest unverified message; null if there is none. */
   first(): RowIndex | null {
     return this.#run.first.get() as RowIndex | null;
   }
 
-  /** Verifies the texts in this inclusive range of places, and marks the rows that fail. False if any did. */
+  /** Verifies the texts in this inclusive range of row indexes, and marks the rows that fail. False if any did. */
   verify(from: RowIndex, to: RowIndex): boolean {
     const forged = (this.#run.read.all(from, to) as UnverifiedText[]).filter(
       ([, author, sentAt, after, body]) =>
@@ -68,7 +68,7 @@ export class ProofsTable {
           body,
         }),
     );
-    for (const [place] of forged) this.#run.markForged.run(place);
+    for (const [rowIndex] of forged) this.#run.markForged.run(rowIndex);
     this.#run.remove.run(from, to);
     return forged.length === 0;
   }

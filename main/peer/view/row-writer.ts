@@ -58,7 +58,7 @@ export class RowWriter {
     this.#tables = tables;
   }
 
-  /** Returns the places of the rows that were modified after they had been inserted. */
+  /** Returns the indexes of the rows that were modified after they had been inserted. */
   apply(
     changes: readonly FoldChange[],
     entryAt: (seq: Seq) => Entry,
@@ -67,37 +67,37 @@ export class RowWriter {
     const changed = new Set<RowIndex>();
     for (const change of changes) {
       if (change.kind === 'added') {
-        for (const place of this.#add(change.row, entryAt(change.row.seq), timing))
-          changed.add(place);
+        for (const rowIndex of this.#add(change.row, entryAt(change.row.seq), timing))
+          changed.add(rowIndex);
       } else {
-        const place = this.#applyChange(change, entryAt(change.seq));
-        if (place !== null) changed.add(place);
+        const rowIndex = this.#applyChange(change, entryAt(change.seq));
+        if (rowIndex !== null) changed.add(rowIndex);
       }
     }
     return changed;
   }
 
-  /** Returns the places of the modified rows. */
+  /** Returns the indexes of the modified rows. */
   erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     return deletions.flatMap(
       ({ author, message }) => this.#erase(idBytes(message), keyBytes(author)) ?? [],
     );
   }
 
-  /** Inserts a row. Returns the places of older rows that it affects. */
+  /** Inserts a row. Returns the indexes of older rows that it affects. */
   #add(row: Row, entry: Entry, timing: CommitTiming): readonly RowIndex[] {
     const isNew = row.seq > timing.after;
     const sentAt = isNew ? writtenAt(entry, timing.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
     const arrivedAt = mayBeLate ? finalArrival(entry, timing.clocks, timing.arrivals) : undefined;
-    const [place, seq, id, kind, , signedAt, body, , more, topic] = storedRowOf(
+    const [rowIndex, seq, id, kind, , signedAt, body, , more, topic] = storedRowOf(
       row,
       entry,
       sentAt,
       arrivedAt,
     );
     const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
-    this.#run.add.run(place, seq, id, kind, author, signedAt, body, more, topic, finalAt);
+    this.#run.add.run(rowIndex, seq, id, kind, author, signedAt, body, more, topic, finalAt);
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
@@ -111,7 +111,7 @@ export class RowWriter {
     return number;
   }
 
-  /** Returns the place of the affected row; null if there is none. */
+  /** Returns the index of the affected row; null if there is none. */
   #applyChange(change: MessageChange, entry: Entry): RowIndex | null {
     const message = idBytes(change.message);
     switch (change.kind) {
@@ -142,7 +142,7 @@ export class RowWriter {
         if (change.kind !== 'reaction') this.#tables.search.beforeTextChange(message);
         this.#tables.changes.add(change, entry);
     }
-    return this.placeOfMessage(message);
+    return this.rowIndexOfMessage(message);
   }
 
   /** A move that precedes its message is ignored. */
@@ -151,7 +151,7 @@ export class RowWriter {
     if (stored === undefined || stored[3] > ERASED_ROW) return null;
     const row = rowOf(stored);
     this.#tables.topics.move(row, move, entry);
-    return row.place;
+    return row.rowIndex;
   }
 
   /** Deletes a change, if `author` made it. */
@@ -162,7 +162,7 @@ export class RowWriter {
       this.hasErased = true;
       this.#tables.search.beforeTextChange(message);
       table.remove(id);
-      return this.placeOfMessage(message);
+      return this.rowIndexOfMessage(message);
     }
     return this.#tables.topics.remove(id, author);
   }
@@ -171,23 +171,23 @@ export class RowWriter {
   #erase(id: Uint8Array, author: Uint8Array): RowIndex | null {
     const stored = this.#run.find.get(id) as StoredRow | undefined;
     if (stored === undefined) return this.#eraseChange(id, author);
-    const [place, , , kind, by, , , , more] = stored;
+    const [rowIndex, , , kind, by, , , , more] = stored;
     if (kind >= ERASED_ROW || !author.every((byte, i) => byte === by[i])) return null;
     this.hasErased = true;
     this.#tables.search.beforeTextChange(id);
     this.#tables.changes.removeAllOf(id);
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
-    this.#tables.proofs.remove(place);
-    this.#run.erase.run(ERASED_ROW, more, place);
-    return place;
+    this.#tables.proofs.remove(rowIndex);
+    this.#run.erase.run(ERASED_ROW, more, rowIndex);
+    return rowIndex;
   }
 
   #isErased(id: Uint8Array): boolean {
     return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED_ROW;
   }
 
-  placeOfMessage(id: Uint8Array): RowIndex | null {
+  rowIndexOfMessage(id: Uint8Array): RowIndex | null {
     return (this.#run.find.get(id) as StoredRow | undefined)?.[0] ?? null;
   }
 }

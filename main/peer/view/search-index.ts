@@ -36,7 +36,7 @@ interface SearchScope {
   readonly topics: readonly TopicView[];
   /** Rows to leave out. */
   readonly hidden: readonly RowIndex[];
-  /** Only rows before this place; null for all. */
+  /** Only rows before this index; null for all. */
   readonly before: RowIndex | null;
   readonly limit: number;
 }
@@ -49,7 +49,7 @@ export class SearchIndex {
   /** The indexed version of each text that has changed since the last flush, by message id (hex). */
   readonly #dirty = new Map<string, TextColumns | undefined>();
 
-  /** `indexedUpTo` returns the last place that was passed to {@link addRows}. */
+  /** `indexedUpTo` returns the last row index that was passed to {@link addRows}. */
   constructor(db: SqlDatabase, indexedUpTo: () => RowIndex) {
     this.#run = prepare(db);
     this.#vocabulary = new VocabularyTable(db);
@@ -69,7 +69,7 @@ export class SearchIndex {
     );
     if (query === null) return [];
     const { match, since, until } = query;
-    const [first, last] = this.#run.placesIn.get(dayOf(since), dayOf(until)) as [
+    const [first, last] = this.#run.rowIndexesIn.get(dayOf(since), dayOf(until)) as [
       RowIndex,
       RowIndex,
     ];
@@ -83,16 +83,16 @@ export class SearchIndex {
   }
 
   /** The first row written at or after this time; null if there is none. */
-  placeFrom(time: number): RowIndex | null {
+  rowIndexFrom(time: number): RowIndex | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
     const now = wallNow();
-    const place = this.#run.placeFrom.get(dayOf(time), dayOf(now), time, now) as
+    const rowIndex = this.#run.rowIndexFrom.get(dayOf(time), dayOf(now), time, now) as
       | RowIndex
       | undefined;
-    return place ?? null;
+    return rowIndex ?? null;
   }
 
-  /** Indexes the texts in this inclusive range of places. */
+  /** Indexes the texts in this inclusive range of row indexes. */
   addRows(from: RowIndex, to: RowIndex): void {
     for (const row of this.#run.texts.all(from, to) as TextColumns[]) this.#addWords(row);
   }
@@ -114,8 +114,8 @@ export class SearchIndex {
     for (const [name, before] of this.#dirty) {
       const after = text.get(bytesOfHex(name)) as TextColumns | undefined;
       // Skips messages that are missing or not indexed yet. `before` is undefined for one that was hidden until now.
-      const [place] = before ?? after ?? [Infinity];
-      if (place > this.#indexedUpTo()) continue;
+      const [rowIndex] = before ?? after ?? [Infinity];
+      if (rowIndex > this.#indexedUpTo()) continue;
       const words = before === undefined ? null : wordsToIndex(before);
       if (words !== null) removeWords.run(words);
       const now = after === undefined ? '' : this.#addWords(after);
@@ -137,17 +137,17 @@ export class SearchIndex {
     const days = new Map<number, [first: RowIndex, last: RowIndex]>();
     for (const change of changes) {
       if (change.kind !== 'added') continue;
-      const { place, sentAt } = change.row;
-      const [first] = days.get(dayOf(sentAt)) ?? [place];
-      days.set(dayOf(sentAt), [first, place]);
+      const { rowIndex, sentAt } = change.row;
+      const [first] = days.get(dayOf(sentAt)) ?? [rowIndex];
+      days.set(dayOf(sentAt), [first, rowIndex]);
     }
-    for (const [day, places] of days) this.#run.noteDay.run(day, ...places);
+    for (const [day, rowIndexes] of days) this.#run.noteDay.run(day, ...rowIndexes);
   }
 }
 
 /** A text row with its author's latest changes. */
 type TextColumns = [
-  place: RowIndex,
+  rowIndex: RowIndex,
   authorNumber: number,
   body: Uint8Array,
   edit: Uint8Array | null,
@@ -157,7 +157,7 @@ type TextColumns = [
 
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] {
-  const [place, author, body, edit, linkPreviewBody, labels] = columns;
+  const [rowIndex, author, body, edit, linkPreviewBody, labels] = columns;
   const [things, linkPreview] = [
     attachmentsInBody(body),
     linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody),
@@ -166,7 +166,7 @@ function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] 
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
   const words = searchableTextOf({ ...things, text, ...(isShown && { linkPreview }) });
   const all = labels === null ? words : `${words}\n${labels}`;
-  return [place, normalizeForSearch(all), authorToken(author), attachmentKindOf(things) ?? ''];
+  return [rowIndex, normalizeForSearch(all), authorToken(author), attachmentKindOf(things) ?? ''];
 }
 
 /** Base 36, so that the authors of most groups get one-character tokens, which the index of two-character prefixes omits. */
@@ -192,8 +192,8 @@ function prepare(db: SqlDatabase) {
       `INSERT INTO days (day, first, last) VALUES (?, ?, ?)
        ON CONFLICT (day) DO UPDATE SET last = excluded.last`,
     ),
-    // A range of places that covers all rows written between two days, and possibly others.
-    placesIn: db
+    // A range of row indexes that covers all rows written between two days, and possibly others.
+    rowIndexesIn: db
       .prepare(
         `SELECT (SELECT min(first) FROM days WHERE day >= ?), (SELECT max(last) FROM days WHERE day <= ?)`,
       )
@@ -205,7 +205,7 @@ function prepare(db: SqlDatabase) {
        ORDER BY place DESC LIMIT ?`,
       )
       .raw(),
-    placeFrom: db
+    rowIndexFrom: db
       .prepare(
         `SELECT place FROM rows
          WHERE place >= (SELECT min(first) FROM days WHERE day BETWEEN ? AND ?) AND sent_at BETWEEN ? AND ?

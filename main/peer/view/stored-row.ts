@@ -22,7 +22,7 @@ import type { RowIndex, Row } from '../../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type StoredRow = [
-  place: RowIndex,
+  rowIndex: RowIndex,
   seq: number,
   id: Uint8Array,
   kind: number,
@@ -83,7 +83,7 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
   'author',
   'id',
   'kind',
-  'place',
+  'rowIndex',
   'protocol',
   'sentAt',
   'seq',
@@ -100,7 +100,7 @@ export function storedRowOf(
   const id = idBytes(entry.id);
   const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
   const signed = [KINDS.indexOf(row.kind), keyBytes(row.author), entry.sentAt] as const;
-  const base = [row.place, row.seq, column, ...signed] as const;
+  const base = [row.rowIndex, row.seq, column, ...signed] as const;
   const more = {
     ...(row.protocol !== null && { protocol: row.protocol }),
     ...(writtenAt !== entry.sentAt && { sentAt: writtenAt }),
@@ -118,9 +118,9 @@ function jsonOf(fields: object): string | null {
 }
 
 export function rowOf(stored: StoredRow): Row {
-  const [place, seq, id, kind, author, sentAt, body, , more, topic] = stored;
+  const [rowIndex, seq, id, kind, author, sentAt, body, , more, topic] = stored;
   const base = {
-    place,
+    rowIndex,
     seq,
     id: idOf(id),
     author: readKey(author, 0),

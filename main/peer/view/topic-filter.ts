@@ -13,7 +13,7 @@ export class TopicViewFilter {
   /** The state at the last emitted change; null before the first. */
   #emitted: {
     readonly view: ViewDatabase;
-    readonly places: RowIndex;
+    readonly rowCount: RowIndex;
     readonly shifts: number;
   } | null = null;
 
@@ -23,23 +23,23 @@ export class TopicViewFilter {
     this.#rowsMax = rowsMax;
   }
 
-  /** The change since the last call. `changed`: the places of modified older rows, in the whole conversation. */
+  /** The change since the last call. `changed`: the indexes of modified older rows, in the whole conversation. */
   changeOf(view: ViewDatabase, changed: readonly RowIndex[]): TopicChange {
     const [topic, emitted] = [this.#topic, this.#emitted];
-    const [places, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
-    this.#emitted = { view, places, shifts };
+    const [rowCount, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
+    this.#emitted = { view, rowCount, shifts };
     const isFresh = emitted?.view !== view;
     const isShifted = !isFresh && emitted.shifts !== shifts;
-    const known = isFresh || isShifted ? 0 : emitted.places;
-    const from = Math.max(known, places - this.#rowsMax) + 1;
+    const known = isFresh || isShifted ? 0 : emitted.rowCount;
+    const from = Math.max(known, rowCount - this.#rowsMax) + 1;
     const old = changed
-      .filter((place) => view.rows(place, 1)[0]?.topic === topic)
-      .map((place) => view.countIn(topic, place) + 1)
+      .filter((rowIndex) => view.rows(rowIndex, 1)[0]?.topic === topic)
+      .map((rowIndex) => view.countIn(topic, rowIndex) + 1)
       .filter((position) => position < from)
       .flatMap((position) => view.rowsIn(topic, position, 1));
     const rows = [...old, ...view.rowsIn(topic, from, this.#rowsMax)];
     const isSkipping = !isFresh && !isShifted && from > known + 1;
     const skipped = isSkipping ? { first: known + 1, count: from - known - 1 } : null;
-    return { topic, isFresh, isShifted, places, rows, skipped };
+    return { topic, isFresh, isShifted, rowCount, rows, skipped };
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Assigns rows to topics, and numbers the rows of each topic from 1. That position is not stored, because a move would
- * change it for all later rows. The table counts a topic's rows per block of places instead, so a lookup sums up blocks
+ * change it for all later rows. The table counts a topic's rows per block of row indexes instead, so a lookup sums up blocks
  * and then counts within one.
  */
 import type { SqlDatabase } from '#platform/sql';
@@ -29,7 +29,7 @@ CREATE TABLE moves (
 ) STRICT, WITHOUT ROWID;
 `;
 
-/** A place is a row's index in the whole conversation; a position is its index within a topic. */
+/** A row index counts in the whole conversation, and a position within a topic. */
 export class TopicsTable {
   readonly #run: ReturnType<typeof prepare>;
   /** Per topic, how often a move has added or removed a row. */
@@ -40,46 +40,46 @@ export class TopicsTable {
   }
 
   /** Registers a new row that has a topic. `assignment` is the id of the record that named the topic. */
-  add({ author, place, seq }: Row, topic: TopicId, assignment: MessageId): void {
-    this.#run.addMove.run(place, seq, idBytes(assignment), keyBytes(author), topic);
-    this.#run.count.run(topic, blockOf(place), 1);
+  add({ author, rowIndex, seq }: Row, topic: TopicId, assignment: MessageId): void {
+    this.#run.addMove.run(rowIndex, seq, idBytes(assignment), keyBytes(author), topic);
+    this.#run.count.run(topic, blockOf(rowIndex), 1);
   }
 
   /** Moves a row, if the author of the move is allowed to. */
   move(
-    row: Pick<Row, 'author' | 'place'>,
+    row: Pick<Row, 'author' | 'rowIndex'>,
     move: Extract<MessageChange, { readonly kind: 'move' }>,
     { id, seq }: Entry,
   ): void {
     if (!mayMove(move, row.author)) return;
     this.#run.addMove.run(
-      row.place,
+      row.rowIndex,
       seq,
       idBytes(id),
       move.asAdmin ? null : keyBytes(move.author),
       move.topic,
     );
-    this.#applyLastMove(row.place);
+    this.#applyLastMove(row.rowIndex);
   }
 
-  /** Deletes a topic assignment or a move. Returns the place of its row; null unless `author` made it. */
+  /** Deletes a topic assignment or a move. Returns the index of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): RowIndex | null {
-    const place = this.#run.removeMove.get(id, author) as RowIndex | undefined;
-    if (place !== undefined) this.#applyLastMove(place);
-    return place ?? null;
+    const rowIndex = this.#run.removeMove.get(id, author) as RowIndex | undefined;
+    if (rowIndex !== undefined) this.#applyLastMove(rowIndex);
+    return rowIndex ?? null;
   }
 
   /** Sets a row's topic to that of its last move. */
-  #applyLastMove(place: RowIndex): void {
-    const [before, now] = this.#run.topics.get(place) as [TopicId | null, TopicId | null];
+  #applyLastMove(rowIndex: RowIndex): void {
+    const [before, now] = this.#run.topics.get(rowIndex) as [TopicId | null, TopicId | null];
     if (before === now) return;
-    this.#run.setTopic.run(now, place);
-    if (before !== null) this.#shift(before, place, -1);
-    if (now !== null) this.#shift(now, place, 1);
+    this.#run.setTopic.run(now, rowIndex);
+    if (before !== null) this.#shift(before, rowIndex, -1);
+    if (now !== null) this.#shift(now, rowIndex, 1);
   }
 
-  #shift(topic: TopicId, place: RowIndex, by: 1 | -1): void {
-    this.#run.count.run(topic, blockOf(place), by);
+  #shift(topic: TopicId, rowIndex: RowIndex, by: 1 | -1): void {
+    this.#run.count.run(topic, blockOf(rowIndex), by);
     this.#shifts.set(topic, this.shiftsIn(topic) + 1);
   }
 
@@ -88,26 +88,26 @@ export class TopicsTable {
     return this.#shifts.get(topic) ?? 0;
   }
 
-  /** The number of a topic's rows before a place. */
-  countBefore(topic: TopicId, place: RowIndex): number {
-    const block = blockOf(place);
-    return this.#run.before.get(topic, block, topic, block * BLOCK, place) as number;
+  /** The number of a topic's rows before a row index. */
+  countBefore(topic: TopicId, rowIndex: RowIndex): number {
+    const block = blockOf(rowIndex);
+    return this.#run.before.get(topic, block, topic, block * BLOCK, rowIndex) as number;
   }
 
-  /** The places of up to `limit` rows of a topic, from a position on. */
-  placesFrom(topic: TopicId, position: number, limit: number): readonly RowIndex[] {
+  /** The indexes of up to `limit` rows of a topic, from a position on. */
+  rowIndexesFrom(topic: TopicId, position: number, limit: number): readonly RowIndex[] {
     let skipped = position - 1;
     for (const [block, size] of this.#run.blocks.all(topic) as [number, number][]) {
       if (skipped < size)
-        return this.#run.places.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
+        return this.#run.rowIndexes.all(topic, block * BLOCK, limit, skipped) as RowIndex[];
       skipped -= size;
     }
     return [];
   }
 }
 
-function blockOf(place: RowIndex): number {
-  return Math.floor(place / BLOCK);
+function blockOf(rowIndex: RowIndex): number {
+  return Math.floor(rowIndex / BLOCK);
 }
 
 function prepare(db: SqlDatabase) {
@@ -134,7 +134,7 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     blocks: db.prepare('SELECT block, size FROM blocks WHERE topic = ? ORDER BY block').raw(),
-    places: db
+    rowIndexes: db
       .prepare(
         'SELECT place FROM rows WHERE topic = ? AND place >= ? ORDER BY place LIMIT ? OFFSET ?',
       )

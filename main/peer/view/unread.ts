@@ -9,16 +9,16 @@ import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether its record type can contain a mention or a reply. */
-export type UnreadColumns = [place: RowIndex, refers: 0 | 1];
+export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1];
 
 export class UnreadRows {
   readonly #run: ReturnType<typeof prepare>;
-  readonly #placeOf: (seq: Seq) => RowIndex;
+  readonly #rowIndexOf: (seq: Seq) => RowIndex;
 
-  /** `placeOf` returns the first row at or after a seq. */
-  constructor(db: SqlDatabase, placeOf: (seq: Seq) => RowIndex) {
+  /** `rowIndexOf` returns the first row at or after a seq. */
+  constructor(db: SqlDatabase, rowIndexOf: (seq: Seq) => RowIndex) {
     this.#run = prepare(db);
-    this.#placeOf = placeOf;
+    this.#rowIndexOf = rowIndexOf;
   }
 
   /**
@@ -35,7 +35,7 @@ export class UnreadRows {
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       self: keyBytes(self),
       except: ids,
-      from: this.#placeOf(after + 1),
+      from: this.#rowIndexOf(after + 1),
       limit,
     };
     if (topic === undefined) {
@@ -47,7 +47,7 @@ export class UnreadRows {
       ...common,
       topic,
       readTo,
-      next: this.#placeOf(readTo + 1),
+      next: this.#rowIndexOf(readTo + 1),
     }) as UnreadColumns[];
   }
 }

@@ -54,7 +54,12 @@ import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
 import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
-import { createViewSchema, openViewFile, type StoredViewState } from './view-file.ts';
+import {
+  createViewSchema,
+  openViewFile,
+  stateAsStored,
+  type StoredViewState,
+} from './view-file.ts';
 import type { ViewSearchQuery, UnreadQuery } from './view-messages.ts';
 
 /** Highlights per search hit: the result list shows only a few lines of each. */
@@ -88,7 +93,7 @@ export class ViewDatabase {
     this.#signatures = new RecordVerifier(bytesOfHex(state.group));
     this.#proofs = new ProofsTable(db, this.#signatures);
     this.#topics = new TopicsTable(db);
-    this.#unread = new UnreadRows(db, (seq) => this.placeOf(seq));
+    this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
     this.#search = new SearchIndex(db, () => this.#state.indexed);
     this.#writer = new RowWriter(db, {
       changes: this.#changes,
@@ -123,14 +128,14 @@ export class ViewDatabase {
     return this.#state.view.seq;
   }
 
-  /** The place of the last row; 0 without any. */
-  get places(): RowIndex {
-    return this.#state.view.places;
+  /** The index of the last row; 0 without any. */
+  get rowCount(): RowIndex {
+    return this.#state.view.rowCount;
   }
 
   /** The number of rows that are not in the search index yet. */
   get unindexed(): number {
-    return this.places - this.#state.indexed;
+    return this.rowCount - this.#state.indexed;
   }
 
   /** Elections and voter-set changes since the last row. */
@@ -140,7 +145,7 @@ export class ViewDatabase {
 
   /**
    * Applies new entries. The batch starts with the last applied entry again, whose hash proves that the history is the
-   * same; if it differs, returns `diverged`. Otherwise returns the places of modified older rows.
+   * same; if it differs, returns `diverged`. Otherwise returns the indexes of modified older rows.
    */
   applyEntries(
     entries: readonly Entry[],
@@ -164,26 +169,26 @@ export class ViewDatabase {
       (seq) => added[seq - view.seq - 1] as Entry,
       timing,
     );
-    this.#hidden.applyAfter(view.places);
+    this.#hidden.applyAfter(view.rowCount);
     this.#search.flush();
     this.#search.addDays(changes);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#wrote(changes.length);
-    return [...changed].filter((place) => place <= view.places);
+    return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
   }
 
-  /** Applies deletions that are not final yet. Returns the places of the modified rows. */
+  /** Applies deletions that are not final yet. Returns the indexes of the modified rows. */
   erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     this.#begin();
-    const places = this.#writer.erase(deletions);
+    const rowIndexes = this.#writer.erase(deletions);
     this.#search.flush();
-    return [...new Set(places)];
+    return [...new Set(rowIndexes)];
   }
 
   /** Adds up to `limit` more rows to the search index. False if none were left. */
   index(limit: number): boolean {
     const { indexed } = this.#state;
-    const to = Math.min(indexed + limit, this.places);
+    const to = Math.min(indexed + limit, this.rowCount);
     if (to === indexed) return false;
     this.#begin();
     this.#search.addRows(indexed + 1, to);
@@ -205,7 +210,7 @@ export class ViewDatabase {
   /** Commits the open transaction, if any, together with the fold's state. */
   commit(): void {
     if (!this.#db.inTransaction) return;
-    this.#run.saveState.run(JSON.stringify(this.#state));
+    this.#run.saveState.run(JSON.stringify(stateAsStored(this.#state)));
     this.#run.commit.run();
     this.#written = 0;
     if (!this.#writer.hasErased) return;
@@ -214,16 +219,16 @@ export class ViewDatabase {
     this.#db.pragma('wal_checkpoint(TRUNCATE)');
   }
 
-  /** Up to `limit` rows from a place on. */
+  /** Up to `limit` rows from a row index on. */
   rows(from: RowIndex, limit: number): Row[] {
     const found = this.#run.read.all(from, from + limit - 1) as StoredRow[];
     return found.map((stored) => this.#read(stored));
   }
 
-  /** The place of the first row at or after this seq; one past the last row if there is none. */
-  placeOf(seq: Seq): RowIndex {
-    // A binary search. No row has a lower seq than its place.
-    let [low, high] = [1, Math.min(this.places + 1, seq)];
+  /** The index of the first row at or after this seq; one past the last row if there is none. */
+  rowIndexOf(seq: Seq): RowIndex {
+    // A binary search. No row has a lower seq than its row index.
+    let [low, high] = [1, Math.min(this.rowCount + 1, seq)];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
       if ((this.#run.seqAt.get(middle) as Seq) < seq) low = middle + 1;
@@ -238,7 +243,7 @@ export class ViewDatabase {
     return stored === undefined ? null : this.#read(stored);
   }
 
-  /** Counts the messages by others strictly between two places. */
+  /** Counts the messages by others strictly between two row indexes. */
   messagesBetween(after: RowIndex, before: RowIndex, self: PeerKey): SkippedRows | null {
     const found = this.#run.between.get(after, before, keyBytes(self));
     const [count, first] = found as [number, RowIndex | null];
@@ -248,14 +253,15 @@ export class ViewDatabase {
   /** Unread messages by others. For a topic, `first` is a position within it. */
   unread(question: UnreadQuery): Unread {
     const { muted = [], self, topic } = question;
-    const found = this.#unread.find(question).flatMap(([place, refers]) => {
-      const [row] = refers === 1 ? this.rows(place, 1) : [];
+    const found = this.#unread.find(question).flatMap(([rowIndex, refers]) => {
+      const [row] = refers === 1 ? this.rows(rowIndex, 1) : [];
       const isMention = row !== undefined && this.#isMention(row, self);
       const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
-      return isMuted ? [] : [{ place, isMention }];
+      return isMuted ? [] : [{ rowIndex, isMention }];
     });
-    const place = found[0]?.place ?? null;
-    const first = place === null || topic === undefined ? place : this.countIn(topic, place) + 1;
+    const rowIndex = found[0]?.rowIndex ?? null;
+    const first =
+      rowIndex === null || topic === undefined ? rowIndex : this.countIn(topic, rowIndex) + 1;
     return {
       count: found.length,
       first,
@@ -272,15 +278,19 @@ export class ViewDatabase {
     return Object.fromEntries(counts.filter(([, count]) => count > 0));
   }
 
-  /** Up to `limit` rows of a topic from a position on. Their `place` is their position in the topic. */
+  /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
   rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
-    const places = JSON.stringify(this.#topics.placesFrom(topic, from, limit));
-    const found = this.#run.readAt.all(places) as StoredRow[];
-    return found.map((stored, i) => ({ ...this.#read(stored), place: from + i, protocol: null }));
+    const rowIndexes = JSON.stringify(this.#topics.rowIndexesFrom(topic, from, limit));
+    const found = this.#run.readAt.all(rowIndexes) as StoredRow[];
+    return found.map((stored, i) => ({
+      ...this.#read(stored),
+      rowIndex: from + i,
+      protocol: null,
+    }));
   }
 
-  /** The number of a topic's rows before a place; by default, all of them. */
-  countIn(topic: TopicId, before: RowIndex = this.places + 1): number {
+  /** The number of a topic's rows before a row index; by default, all of them. */
+  countIn(topic: TopicId, before: RowIndex = this.rowCount + 1): number {
     return this.#topics.countBefore(topic, before);
   }
 
@@ -292,18 +302,18 @@ export class ViewDatabase {
   /** The newest lists that are not closed, the newest first. */
   openLists(limit: number): Row[] {
     const open: Row[] = [];
-    for (const place of this.#lists.places()) {
-      const [row] = this.rows(place, 1);
+    for (const rowIndex of this.#lists.rowIndexes()) {
+      const [row] = this.rows(rowIndex, 1);
       if (row?.kind === 'text' && row.list?.isClosed === false) open.push(row);
       if (open.length === limit) break;
     }
     return open;
   }
 
-  /** Notifications for `self` about the lists at these places, from their changes after seq `since`. */
-  listNotificationsFor(self: PersonKey, places: readonly RowIndex[], since: Seq): ListNotice[] {
-    return places.flatMap((place) => {
-      const stored = this.#run.list.get(place) as StoredRow | undefined;
+  /** Notifications for `self` about the lists at these row indexes, from their changes after seq `since`. */
+  listNotificationsFor(self: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
+    return rowIndexes.flatMap((rowIndex) => {
+      const stored = this.#run.list.get(rowIndex) as StoredRow | undefined;
       if (stored === undefined) return [];
       const [before, now] = [this.#read(stored, since), this.#read(stored)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
@@ -331,11 +341,11 @@ export class ViewDatabase {
     const { before, hiders = new Map(), limit, names = new Map(), topics = [], query } = question;
     const point = parseJumpTarget(query);
     if (point !== null) {
-      const place =
+      const rowIndex =
         point.kind === 'number'
-          ? this.placeOf(point.seq)
-          : (this.#search.placeFrom(point.time) ?? this.places + 1);
-      const rows = before === null ? this.rows(place, 1) : [];
+          ? this.rowIndexOf(point.seq)
+          : (this.#search.rowIndexFrom(point.time) ?? this.rowCount + 1);
+      const rows = before === null ? this.rows(rowIndex, 1) : [];
       return {
         hits: rows.map((row) => ({ row: rowHiddenBy(hiders, row), marks: [] })),
         isComplete: true,
@@ -345,7 +355,7 @@ export class ViewDatabase {
     const known = Object.entries(this.#state.view.people);
     const people = new Map([...known.map(([key, { name }]) => [key, name] as const), ...names]);
     const hidden = [...hiders.keys()].flatMap(
-      (id) => this.#writer.placeOfMessage(idBytes(id)) ?? [],
+      (id) => this.#writer.rowIndexOfMessage(idBytes(id)) ?? [],
     );
     const found = this.#search.find(wanted, { people, topics, hidden, before, limit });
     const hits = found.map((stored) => {
@@ -358,7 +368,7 @@ export class ViewDatabase {
             : [],
       };
     });
-    return { hits, isComplete: this.#state.indexed === this.places };
+    return { hits, isComplete: this.#state.indexed === this.rowCount };
   }
 
   close(): void {
@@ -383,10 +393,10 @@ export class ViewDatabase {
   /** Verifies a text's signature, unless that has been done. */
   #readSigned(stored: StoredRow): Row {
     const row = rowOf(stored);
-    const [place, , , , , , , known] = stored;
+    const [rowIndex, , , , , , , known] = stored;
     if (row.kind !== 'text') return row;
     if (known === null) this.#begin();
-    const isSigned = known === null ? this.#proofs.verify(place, place) : known === 1;
+    const isSigned = known === null ? this.#proofs.verify(rowIndex, rowIndex) : known === 1;
     return isSigned ? row : { ...row, isUnsigned: true };
   }
 

@@ -25,7 +25,7 @@ const WORDS_BYTES = 16 * 1024 * 1024;
 
 const LAYOUT = `
 CREATE TABLE authors (number INTEGER PRIMARY KEY, key BLOB NOT NULL UNIQUE) STRICT;
--- Seqs ascend with places, so they need no index.
+-- The column "place" is the row index. Seqs ascend with it, so they need no index of their own.
 CREATE TABLE rows (
   place         INTEGER PRIMARY KEY,
   seq           INTEGER NOT NULL,
@@ -44,7 +44,7 @@ CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
 );
 INSERT INTO words (words, rank) VALUES ('secure-delete', 1), ('hashsize', ${WORDS_BYTES});
--- Places of the first and the last row that was written on a day, days since 1970. Rows stand in the order of their
+-- Indexes of the first and the last row that was written on a day, days since 1970. Rows stand in the order of their
 -- numbers: a message may be final long after it was written.
 CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;
 CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NULL) STRICT;
@@ -64,7 +64,7 @@ export interface StoredViewState {
   readonly view: ViewState;
   /** Chain hash of the last applied entry, hex; empty if unknown. */
   readonly hash: string;
-  /** Rows up to this place are in the search index. */
+  /** Rows up to this index are in the search index. */
   readonly indexed: RowIndex;
 }
 
@@ -132,5 +132,14 @@ function configure(db: SqlDatabase): void {
 function storedState(db: SqlDatabase): StoredViewState | null {
   if (db.pragma('user_version', { simple: true }) !== VERSION) return null;
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
-  return value === undefined ? null : (JSON.parse(value) as StoredViewState);
+  if (value === undefined) return null;
+  const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
+  const { filings: topicAssignments, places: rowCount, ...view } = state.view;
+  return { ...state, view: { ...view, rowCount, topicAssignments } };
+}
+
+/** The state with the keys of the released file format. */
+export function stateAsStored(state: StoredViewState) {
+  const { rowCount: places, topicAssignments: filings, ...view } = state.view;
+  return { ...state, view: { ...view, filings, places } };
 }

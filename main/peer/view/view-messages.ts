@@ -78,8 +78,8 @@ export interface ViewChange {
   readonly isFresh: boolean;
   /** Seq of the last applied entry. */
   readonly seq: Seq;
-  /** The place of the last row. */
-  readonly places: RowIndex;
+  /** The index of the last row. */
+  readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
   readonly end: ProtocolSummary | null;
   /** New and modified rows. Of a large batch of new rows, only the newest. */
@@ -94,17 +94,17 @@ export interface ViewChange {
   readonly shown: TopicChange | null;
 }
 
-/** An incremental update of a topic. The `place` of its rows is their position in the topic. */
-export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'places' | 'rows' | 'skipped'> {
+/** An incremental update of a topic. The `rowIndex` of its rows is their position in the topic. */
+export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'rowCount' | 'rows' | 'skipped'> {
   readonly topic: TopicId;
-  /** A message was moved in or out: older rows may have other places now. */
+  /** A message was moved in or out: older rows may have other row indexes now. */
   readonly isShifted: boolean;
 }
 
 /** The result type of each query. */
 export interface ViewAnswers {
   readonly rows: readonly Row[];
-  readonly place: RowIndex;
+  readonly rowIndex: RowIndex;
   readonly unread: Unread;
   readonly 'unread-in': Readonly<Record<TopicId, number>>;
   readonly show: null;
@@ -115,15 +115,15 @@ export interface ViewAnswers {
 }
 
 export type ViewQuery =
-  /** Rows from a place on. In every query that has a `topic`, places are positions within that topic. */
+  /** Rows from a row index on. In every query that has a `topic`, row indexes are positions within that topic. */
   | {
       readonly kind: 'rows';
       readonly from: RowIndex;
       readonly limit: number;
       readonly topic?: TopicId | undefined;
     }
-  /** The place of the first row at or after this seq; one past the last row if there is none. */
-  | { readonly kind: 'place'; readonly seq: Seq; readonly topic?: TopicId | undefined }
+  /** The index of the first row at or after this seq; one past the last row if there is none. */
+  | { readonly kind: 'rowIndex'; readonly seq: Seq; readonly topic?: TopicId | undefined }
   | ({ readonly kind: 'unread' } & UnreadQuery)
   /** Unread counts per topic. */
   | ({ readonly kind: 'unread-in'; readonly topics: readonly TopicId[] } & UnreadQuery)
@@ -140,7 +140,7 @@ export type ViewQuery =
 /** See `search` in shared/ipc/requests.ts. */
 export interface ViewSearchQuery {
   readonly query: string;
-  /** Only rows before this place; null for all. */
+  /** Only rows before this index; null for all. */
   readonly before: RowIndex | null;
   readonly limit: number;
   /** Display names from the renderer. Other people are matched by their names in the log. */

@@ -5,7 +5,7 @@ import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
-import { rowCount } from '../../store/conversation/rows.ts';
+import { totalRowCount } from '../../store/conversation/rows.ts';
 import { authorName, knownAuthorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
@@ -92,7 +92,7 @@ export function useAnnouncement(self: PersonKey): string {
     const before = announced.current;
     announced.current = conversation;
     // Don't announce the initial load.
-    if (rowCount(before) === 0) return;
+    if (totalRowCount(before) === 0) return;
     const added = before === conversation ? [] : newsOf(before, conversation);
     const byOthers = added.filter(({ author }) => author !== self);
     const news = byOthers.length > 0 ? byOthers : awaitingNames.current;
@@ -120,8 +120,8 @@ function newsOf(before: ConversationState, now: ConversationState): readonly Lin
   const news: Line[] = now.foldedPending.rows.flatMap((row) =>
     row.kind === 'text' && !wasPending.has(row.id) ? [row] : [],
   );
-  for (let place = now.places; place > before.places; place -= 1) {
-    const row = finalRowAt(now, place);
+  for (let rowIndex = now.rowCount; rowIndex > before.rowCount; rowIndex -= 1) {
+    const row = finalRowAt(now, rowIndex);
     if (row?.kind === 'text' && !wasPending.has(row.id)) news.unshift(row);
   }
   return news;

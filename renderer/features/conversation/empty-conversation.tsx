@@ -3,7 +3,7 @@ import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
-import { rowAt, rowCount } from '../../store/conversation/rows.ts';
+import { rowAt, totalRowCount } from '../../store/conversation/rows.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 
@@ -50,7 +50,7 @@ export function EmptyConversation(props: {
 }
 
 function isEmpty(conversation: ConversationState): boolean {
-  const total = rowCount(conversation);
+  const total = totalRowCount(conversation);
   const kinds = Array.from({ length: Math.min(total, SYSTEM_ROWS_MAX + 1) }, (_, i) => {
     return rowAt(conversation, i + 1).kind;
   });

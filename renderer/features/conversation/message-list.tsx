@@ -23,7 +23,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import type { ScrollRequest } from '../../store/chat-state.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
-import { rowCount } from '../../store/conversation/rows.ts';
+import { totalRowCount } from '../../store/conversation/rows.ts';
 import {
   type Band,
   bandAround,
@@ -76,23 +76,23 @@ interface MessageListProps {
  */
 export function MessageList(props: MessageListProps) {
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
-  const isEmpty = useChat((state) => rowCount(state.conversation) === 0);
+  const isEmpty = useChat((state) => totalRowCount(state.conversation) === 0);
   return <NumberedList key={`${rowGeneration} ${isEmpty}`} {...props} />;
 }
 
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
-  const { dividerPlace, hasMissedMessages, unseen } = useChat((state) => state.attention);
+  const { dividerIndex, hasMissedMessages, unseen } = useChat((state) => state.attention);
   const { setViewingEnd, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
-  const list = useList(conversation, hasMissedMessages ? dividerPlace : null);
+  const list = useList(conversation, hasMissedMessages ? dividerIndex : null);
   useJumpOnSending(list);
   useDestination(list);
   useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.self);
-  const isOpening = rowCount(conversation) === 0;
+  const isOpening = totalRowCount(conversation) === 0;
 
   useEffect(() => setPresent(focused), [focused, setPresent]);
 
@@ -193,7 +193,7 @@ function useDestination({ jump, spot, jumpToAnchor }: List): void {
     followed.current = destination;
     if (destination.kind === 'row') {
       if (!destination.keepsOrigin) origin.current = spot();
-      jumpToAnchor({ place: destination.place, below: null });
+      jumpToAnchor({ rowIndex: destination.rowIndex, below: null });
       return;
     }
     if (origin.current === 'end') jump('end');
@@ -209,7 +209,7 @@ type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;
 
 /** A scroll position: a row and its offset from the top of the viewport, px. A null offset centres the row. */
 interface ScrollAnchor {
-  readonly place: RowIndex;
+  readonly rowIndex: RowIndex;
   readonly below: number | null;
 }
 
@@ -218,7 +218,7 @@ interface ScrollAnchor {
  * read to the end; null if there is none.
  */
 function useList(conversation: ConversationState, missed: RowIndex | null) {
-  const total = rowCount(conversation);
+  const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const scroll = useScrollState(total, missed);
   const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, wanted } =
@@ -226,7 +226,7 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   const follows = atEnd && missed === null && wanted === null;
   const rows = useRows({ scroller, conversation, band, follows });
   const { virtualizer } = rows;
-  useLoadedRange(virtualizer, { band, setBand, total, places: conversation.places, jumping });
+  useLoadedRange(virtualizer, { band, setBand, total, rowCount: conversation.rowCount, jumping });
   const { keepEnd, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
   const onScroll = useCallback(() => {
@@ -247,7 +247,7 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
     const top = scroller.current?.scrollTop ?? 0;
     const first = virtualizer.getVirtualItems().find(({ end }) => end > top);
     if (first === undefined) return null;
-    return { place: band.from + first.index, below: first.start - top };
+    return { rowIndex: band.from + first.index, below: first.start - top };
   }, [atEnd, band.from, virtualizer]);
 
   return {
@@ -288,7 +288,7 @@ function useScrollState(total: number, missed: RowIndex | null) {
   const jumpToAnchor = useCallback(
     (spot: ScrollAnchor) => {
       setWanted(spot);
-      setBand(bandAround(spot.place, total));
+      setBand(bandAround(spot.rowIndex, total));
       setJumping('spot');
       setAtEnd(false);
     },
@@ -336,8 +336,8 @@ function useScrollEffects(
   const isPinned = useScrollPin(scroller, jumping, () => setWanted(null));
   const isTyping = useIsTyping();
   const scrollToAnchor = useCallback(
-    ({ below, place }: ScrollAnchor) => {
-      const index = place - band.from;
+    ({ below, rowIndex }: ScrollAnchor) => {
+      const index = rowIndex - band.from;
       const [top = 0] = virtualizer.getOffsetForIndex(index, 'start') ?? [];
       if (below === null) virtualizer.scrollToIndex(index, { align: 'center' });
       else virtualizer.scrollToOffset(top + ROOM_ABOVE - below);
@@ -354,10 +354,10 @@ function useScrollEffects(
       return;
     }
     const target = missed === null ? null : virtualizer.getOffsetForIndex(missedAt, 'start');
-    const [place] = target ?? [];
+    const [rowIndex] = target ?? [];
     const isPast =
-      !isPinned.current && (place ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
-    if (place === undefined || isPast) {
+      !isPinned.current && (rowIndex ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
+    if (rowIndex === undefined || isPast) {
       virtualizer.scrollToEnd();
       return;
     }
@@ -457,17 +457,19 @@ function useRows(at: {
   readonly follows: boolean;
 }) {
   const { band, conversation, follows, scroller } = at;
-  const { foldedPending, places } = conversation;
+  const { foldedPending, rowCount } = conversation;
   const { from } = band;
-  const total = rowCount(conversation);
+  const total = totalRowCount(conversation);
   const count = Math.max(0, Math.min(band.to ?? total, total) - from + 1);
   // Final rows are keyed by position, loaded or not, so that their measured height is retained.
   const getItemKey = useCallback(
     (index: number) => {
-      const place = from + index;
-      return place <= places ? place : (foldedPending.rows[place - places - 1]?.id ?? place);
+      const rowIndex = from + index;
+      return rowIndex <= rowCount
+        ? rowIndex
+        : (foldedPending.rows[rowIndex - rowCount - 1]?.id ?? rowIndex);
     },
-    [from, foldedPending, places],
+    [from, foldedPending, rowCount],
   );
   // The virtualizer asks for estimates during its own construction.
   const made = useRef<RowVirtualizer>(null);
@@ -477,17 +479,17 @@ function useRows(at: {
     getItemKey,
     // A message that just became final keeps the height measured while it was pending.
     estimateSize: (index): number => {
-      const place = from + index;
-      const id = finalRowAt(conversation, place)?.id;
+      const rowIndex = from + index;
+      const id = finalRowAt(conversation, rowIndex)?.id;
       const sizes = made.current?.itemSizeCache;
       const before = id === undefined ? undefined : sizes?.get(id);
-      if (before !== undefined) sizes?.set(place, before);
+      if (before !== undefined) sizes?.set(rowIndex, before);
       return before ?? ROW_ESTIMATE;
     },
     rangeExtractor: useCallback(
       (range) => {
         const ends = endsOfSelection(scroller.current)
-          .map((place) => place - from)
+          .map((rowIndex) => rowIndex - from)
           .filter((index) => index >= 0 && index < range.count);
         return [...new Set([...defaultRangeExtractor(range), ...ends])].sort((a, b) => a - b);
       },
@@ -517,24 +519,24 @@ function useLoadedRange(
     readonly band: Band;
     readonly setBand: ScrollState['setBand'];
     readonly total: number;
-    readonly places: RowIndex;
+    readonly rowCount: RowIndex;
     readonly jumping: Jump;
   },
 ): void {
   const { showRange } = useActions();
-  const { band, jumping, places, setBand, total } = at;
+  const { band, jumping, rowCount, setBand, total } = at;
   const first = band.from + (virtualizer.range?.startIndex ?? 0);
   const last = band.from + (virtualizer.range?.endIndex ?? 0);
   // The range is stale until a jump has landed.
   const known = virtualizer.range !== null && jumping === null;
   useEffect(() => {
-    if (!known || places === 0) return;
+    if (!known || rowCount === 0) return;
     const moved = moveBand(band, { first, last }, total);
     // A jump may have replaced the band between the render and this effect.
     if (moved !== band) setBand((now) => (now === band ? moved : now));
-    if (first > places) return;
-    showRange(Math.max(1, first - LOAD_AHEAD), Math.min(places, last + LOAD_AHEAD));
-  }, [band, first, known, last, places, setBand, showRange, total]);
+    if (first > rowCount) return;
+    showRange(Math.max(1, first - LOAD_AHEAD), Math.min(rowCount, last + LOAD_AHEAD));
+  }, [band, first, known, last, rowCount, setBand, showRange, total]);
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Maps the DOM text selection to conversation rows, through each row's `data-place` attribute. */
+/** Maps the DOM text selection to conversation rows, through each row's `data-row-index` attribute. */
 import type { RowIndex } from '../../../shared/view/row.ts';
 import type { RowRange } from '../../store/conversation/rows.ts';
 
@@ -11,7 +11,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly RowIndex[] {
   if (list === null || range === null) return [];
   return [range.startContainer, range.endContainer]
     .map(slotOf)
-    .flatMap((slot) => (slot !== null && list.contains(slot) ? [placeOf(slot)] : []));
+    .flatMap((slot) => (slot !== null && list.contains(slot) ? [rowIndexOf(slot)] : []));
 }
 
 /** The selected rows, if there are several. `last` is the position of the conversation's last row. */
@@ -21,13 +21,13 @@ export function selectedIn(list: HTMLElement | null, last: RowIndex): RowRange |
   const [rows] = list.children;
   if (rows !== undefined && document.getSelection()?.containsNode(rows) === true)
     return { from: 1, to: last };
-  const slots = [...list.querySelectorAll<HTMLElement>('[data-place]')].filter((slot) =>
+  const slots = [...list.querySelectorAll<HTMLElement>('[data-row-index]')].filter((slot) =>
     range.intersectsNode(slot),
   );
   const [top, bottom] = [slots[0], slots.at(-1)];
   if (top === undefined || bottom === undefined) return null;
-  const from = placeOf(top) + (hasWords(range, top) ? 0 : 1);
-  const to = placeOf(bottom) - (hasWords(range, bottom) ? 0 : 1);
+  const from = rowIndexOf(top) + (hasWords(range, top) ? 0 : 1);
+  const to = rowIndexOf(bottom) - (hasWords(range, bottom) ? 0 : 1);
   return from < to ? { from, to } : null;
 }
 
@@ -38,11 +38,11 @@ function selectedRange(): Range | null {
 
 function slotOf(node: Node): HTMLElement | null {
   const element = node instanceof Element ? node : node.parentElement;
-  return element?.closest<HTMLElement>('[data-place]') ?? null;
+  return element?.closest<HTMLElement>('[data-row-index]') ?? null;
 }
 
-function placeOf(slot: HTMLElement): RowIndex {
-  return Number(slot.dataset['place']);
+function rowIndexOf(slot: HTMLElement): RowIndex {
+  return Number(slot.dataset['rowIndex']);
 }
 
 /** A selection may end before a row's first word or start after its last. */

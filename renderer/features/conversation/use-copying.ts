@@ -8,7 +8,7 @@ import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { IpcRequests } from '../../store/requests.ts';
 import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
-import { rowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
+import { totalRowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
@@ -34,7 +34,7 @@ export function useCopying(
     }
 
     function onCopy(event: ClipboardEvent): void {
-      const span = isInField(event) ? null : selectedIn(list.current, rowCount(conversation));
+      const span = isInField(event) ? null : selectedIn(list.current, totalRowCount(conversation));
       if (span === null) return;
       event.preventDefault();
       const rows = rowsBetween(conversation, span);
@@ -70,7 +70,7 @@ async function load(
   loadRows: IpcRequests['loadRows'],
 ): Promise<readonly ShownRow[] | null> {
   const rows: ShownRow[] = [];
-  const final = Math.min(to, conversation.places);
+  const final = Math.min(to, conversation.rowCount);
   let length = 0;
   while (from + rows.length <= final) {
     const next = from + rows.length;

@@ -7,7 +7,7 @@ import type { RowVirtualizer } from './virtual-rows.tsx';
 /** A row counts as read once its end has been on screen for this long. */
 const DWELL_MS = 500;
 
-/** `first` is the place of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */
+/** `first` is the index of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */
 export function useReadProgress(
   virtualizer: RowVirtualizer,
   first: RowIndex,
@@ -17,10 +17,10 @@ export function useReadProgress(
   const unseen = useChat((state) => (state.isCached ? 0 : state.attention.unseen));
   const bottom = (virtualizer.scrollOffset ?? 0) + (virtualizer.scrollRect?.height ?? 0);
   const last = virtualizer.getVirtualItems().findLast(({ end }) => end <= bottom);
-  const place = isReading && last !== undefined ? first + last.index : null;
+  const rowIndex = isReading && last !== undefined ? first + last.index : null;
   useEffect(() => {
-    if (place === null || unseen === 0) return undefined;
-    const timer = setTimeout(() => void readUpTo(place), DWELL_MS);
+    if (rowIndex === null || unseen === 0) return undefined;
+    const timer = setTimeout(() => void readUpTo(rowIndex), DWELL_MS);
     return () => clearTimeout(timer);
-  }, [place, readUpTo, unseen]);
+  }, [rowIndex, readUpTo, unseen]);
 }

@@ -9,8 +9,8 @@ import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import {
   latestTimestampsAbove,
-  newestMessagePlace,
-  rowCount,
+  newestMessageIndex,
+  totalRowCount,
   rowWithContext,
 } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -41,7 +41,7 @@ export function VirtualRows(props: {
 }) {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
-  const dividerPlace = useChat((state) => state.attention.dividerPlace);
+  const dividerIndex = useChat((state) => state.attention.dividerIndex);
   const { protocol } = useChat((state) => state.app.settings);
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
@@ -56,14 +56,14 @@ export function VirtualRows(props: {
     from,
     to,
     // A divider above a row ends the preceding album.
-    isApart: (row, place) =>
-      place === dividerPlace || (protocol && row.kind === 'message' && row.protocol !== null),
+    isApart: (row, rowIndex) =>
+      rowIndex === dividerIndex || (protocol && row.kind === 'message' && row.protocol !== null),
   });
-  const lastMessage = newestMessagePlace(conversation);
+  const lastMessage = newestMessageIndex(conversation);
   const ids = new Set<string>();
   const slots = items.map(({ index, start }) => {
-    const place = band.from + index;
-    const inPlace = rowWithContext(conversation, place);
+    const rowIndex = band.from + index;
+    const inPlace = rowWithContext(conversation, rowIndex);
     const id = inPlace.row.kind === 'placeholder' ? null : inPlace.row.id;
     // A malicious leader may use an id twice, and React would never remove the first of two elements with one key.
     const isRepeated = id !== null && ids.has(id);
@@ -71,23 +71,23 @@ export function VirtualRows(props: {
     return (
       <Slot
         // A message keeps its element while it turns from pending to final.
-        key={id === null || isRepeated ? place : id}
+        key={id === null || isRepeated ? rowIndex : id}
         index={index}
-        place={place}
-        isNearEnd={place > rowCount(conversation) - MOVING_ROWS}
+        rowIndex={rowIndex}
+        isNearEnd={rowIndex > totalRowCount(conversation) - MOVING_ROWS}
         top={start - shift}
         measure={measure}
-        fade={place === highlighted ? fade : null}
+        fade={rowIndex === highlighted ? fade : null}
         {...inPlace}
-        newestAbove={newest[place - from] ?? 0}
-        tile={tiles[place - from] ?? SINGLE_TILE}
+        newestAbove={newest[rowIndex - from] ?? 0}
+        tile={tiles[rowIndex - from] ?? SINGLE_TILE}
         today={today}
         self={props.self}
-        hasUnreadDivider={place === dividerPlace}
+        hasUnreadDivider={rowIndex === dividerIndex}
         protocol={protocol}
         unfolded={id !== null && unfolded.has(id)}
         onToggle={toggle}
-        isLast={place === lastMessage}
+        isLast={rowIndex === lastMessage}
       />
     );
   });
@@ -101,7 +101,7 @@ export function VirtualRows(props: {
 interface SlotProps extends ConversationRowProps {
   /** The row's index in the band. */
   readonly index: number;
-  readonly place: RowIndex;
+  readonly rowIndex: RowIndex;
   readonly isNearEnd: boolean;
   /** Offset from the top of the slots' container, px. */
   readonly top: number;
@@ -112,7 +112,7 @@ interface SlotProps extends ConversationRowProps {
 
 /** Memoised: scrolling re-renders the list constantly, but leaves the props of most slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
-  const { fade, index, isNearEnd, measure, place, top, ...shown } = props;
+  const { fade, index, isNearEnd, measure, rowIndex, top, ...shown } = props;
   const { row } = shown;
   return (
     <div
@@ -120,7 +120,7 @@ const Slot = memo(function Slot(props: SlotProps) {
       ref={row.kind === 'placeholder' ? undefined : measure}
       className="list-slot"
       data-index={index}
-      data-place={place}
+      data-row-index={rowIndex}
       data-sought={fade === null ? undefined : true}
       data-near-end={isNearEnd ? true : undefined}
       onAnimationEnd={({ animationName }) => {
@@ -142,7 +142,7 @@ function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly f
   const destination = useChat((state) => state.destination);
   const [faded, setFaded] = useState<ScrollRequest | null>(null);
   const isNew = destination !== faded && destination?.kind === 'row';
-  return { highlighted: isNew ? destination.place : null, fade: () => setFaded(destination) };
+  return { highlighted: isNew ? destination.rowIndex : null, fade: () => setFaded(destination) };
 }
 
 /** Tracks which long texts are expanded. */

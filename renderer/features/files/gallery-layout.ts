@@ -26,7 +26,8 @@ export function filesInHits(
     .map(({ row }) => row)
     .filter(hasFile)
     .filter(
-      (row) => !('place' in row && isErasedOrHidden(finalRowAt(conversation, row.place) ?? row)),
+      (row) =>
+        !('rowIndex' in row && isErasedOrHidden(finalRowAt(conversation, row.rowIndex) ?? row)),
     );
 }
 

@@ -31,7 +31,7 @@ test('a click on the bar jumps to its pin, and turns to the next one, round and 
   const { bar, fake } = await open({});
   for (const text of ['Booking 4711', '3 July', 'Booking 4711'])
     await userEvent.click(bar.getByText(text));
-  const jumps = fake.requests.filter(({ name }) => name === 'findPlace');
+  const jumps = fake.requests.filter(({ name }) => name === 'findRowIndex');
   expect(jumps).toMatchObject([2, 1, 2].map((seq) => ({ args: { seq } })));
 });
 

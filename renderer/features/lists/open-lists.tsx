@@ -18,8 +18,8 @@ export function OpenLists() {
   const { goTo, goToMessage, run } = useActions();
   const conversation = useChat((state) => state.conversation);
   const final = useFinalLists();
-  const { foldedPending, places } = conversation;
-  const pending = foldedPending.rows.map((_, i) => rowAt(conversation, places + i + 1)).reverse();
+  const { foldedPending, rowCount } = conversation;
+  const pending = foldedPending.rows.map((_, i) => rowAt(conversation, rowCount + i + 1)).reverse();
   const open = [...pending, ...(final ?? []).map((row) => rowShown(conversation, row))]
     .filter(isText)
     .flatMap((row) =>

@@ -206,7 +206,7 @@ test('a reply quotes its message, loaded or not, and jumps to it', async () => {
   // A message outside the loaded rows is requested once.
   expect(asked('findMessages')).toEqual([{ group: 'here', messages: [ID] }]);
   await press('Answers Chiara Long ago');
-  expect(asked('findPlace')).toEqual([{ group: 'here', seq: 3 }]);
+  expect(asked('findRowIndex')).toEqual([{ group: 'here', seq: 3 }]);
   act(() =>
     fake.emit('rows-changed', changeTo({ ...rows[0], kind: 'erased' } as (typeof rows)[0])),
   );
@@ -281,5 +281,5 @@ test('mentions are completed after @, and #numbers link to their messages', asyn
   await userEvent.keyboard('{Escape}{Enter}');
   expect(asked('sendText')).toMatchObject([{ text: 'Yes, @Ben Okafor and @al' }]);
   await userEvent.click(screen.getByRole('link', { name: '#42' }));
-  expect(asked('findPlace')).toEqual([{ group: 'here', seq: 42 }]);
+  expect(asked('findRowIndex')).toEqual([{ group: 'here', seq: 42 }]);
 });

@@ -17,7 +17,7 @@ async function openClub(now = club()): Promise<FakeBridge> {
   const fake = createFakeBridge({
     snapshot: snapshot({ status: now, conversation: conversationOf(rows) }),
     found: { hits: rows.toReversed().map((row) => ({ row, marks: [] })), isComplete: true },
-    row: (place) => textRow(place, { sentAt: Date.UTC(2025, 4, 3, 12) }),
+    row: (rowIndex) => textRow(rowIndex, { sentAt: Date.UTC(2025, 4, 3, 12) }),
   });
   renderApp(fake);
   await screen.findByRole('tabpanel', { name: 'People' });

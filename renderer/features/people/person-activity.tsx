@@ -43,7 +43,7 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
 }
 
 function useActivity(who: PersonKey): Activity | null {
-  const { findPlace, loadRows, search } = useActions();
+  const { findRowIndex, loadRows, search } = useActions();
   const name = useChat(({ status }) => authorName(status, who));
   const joined = useChat(({ status }) => {
     const member = personEntryOf(status, who);
@@ -52,10 +52,10 @@ function useActivity(who: PersonKey): Activity | null {
   const load = useCallback(async (): Promise<Activity> => {
     const { hits } = await search({ query: authorQuery(name), before: null, limit: LOOKED_AT });
     const last = hits.find(({ row }) => row.author === who)?.row ?? null;
-    const from = joined === undefined ? null : await findPlace({ seq: joined });
+    const from = joined === undefined ? null : await findRowIndex({ seq: joined });
     const [row] = from === null ? [] : await loadRows({ from, limit: 1 });
     const joinedAt = row?.seq === joined ? (row?.sentAt ?? null) : null;
     return { joinedAt, last };
-  }, [findPlace, joined, loadRows, name, search, who]);
+  }, [findRowIndex, joined, loadRows, name, search, who]);
   return useAsyncValue(load);
 }

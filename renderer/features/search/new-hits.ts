@@ -73,7 +73,7 @@ const matches = new WeakMap<
 export function isGoneSince(conversation: ConversationState, { row }: AnyHit): boolean {
   if (row.kind !== 'text' || !('seq' in row)) return false;
   // In a topic view, this position holds a different row.
-  const loaded = finalRowAt(conversation, row.place);
+  const loaded = finalRowAt(conversation, row.rowIndex);
   const now = loaded?.id === row.id ? loaded : row;
   return isErasedOrHidden(rowAfter(now, conversation.foldedPending.changes.get(row.id) ?? []));
 }
@@ -82,8 +82,8 @@ export function isGoneSince(conversation: ConversationState, { row }: AnyHit): b
 function finalAfter(conversation: ConversationState, seq: Seq): readonly Row[] {
   const rows: Row[] = [];
   let letters = 0;
-  for (let { places: place } = conversation; rows.length < FINAL_MAX; place -= 1) {
-    const row = finalRowAt(conversation, place);
+  for (let { rowCount: rowIndex } = conversation; rows.length < FINAL_MAX; rowIndex -= 1) {
+    const row = finalRowAt(conversation, rowIndex);
     if (row === undefined || row.seq <= seq || letters > LETTERS_MAX) break;
     rows.push(row);
     letters += row.kind === 'text' ? row.text.length : 0;

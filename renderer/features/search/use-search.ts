@@ -172,7 +172,7 @@ function useResult(query: string, limit: number) {
     const last = result?.hits.at(-1);
     if (result?.hasOlder !== true || last === undefined || asked.current === last) return;
     asked.current = last;
-    const before = last.row.place;
+    const before = last.row.rowIndex;
     void search({ query: result.query, before, limit }).then(({ hits }) => {
       setResult((now) => {
         // The query may have changed meanwhile.
@@ -190,8 +190,8 @@ function useResult(query: string, limit: number) {
 function withOlder(newest: Result, before: Result | null): Result {
   const isSame = newest.query === before?.query && newest.rowGeneration === before.rowGeneration;
   if (!isSame || !newest.hasOlder) return newest;
-  const end = newest.hits.at(-1)?.row.place ?? 0;
-  const older = before.hits.filter(({ row }) => row.place < end);
+  const end = newest.hits.at(-1)?.row.rowIndex ?? 0;
+  const older = before.hits.filter(({ row }) => row.rowIndex < end);
   if (older.length === 0 || older.length === before.hits.length) return newest;
   return { ...newest, hits: [...newest.hits, ...older], hasOlder: before.hasOlder };
 }

@@ -55,8 +55,8 @@ async function openAdvanced(): Promise<void> {
 }
 
 test('the line about the mailbox says what it does for the user', async () => {
-  const { author, id, place, protocol, sentAt, seq } = textRow(1);
-  const row = { author, id, place, protocol, sentAt, seq, kind: 'mailbox', isOn: true } as const;
+  const { author, id, rowIndex, protocol, sentAt, seq } = textRow(1);
+  const row = { author, id, rowIndex, protocol, sentAt, seq, kind: 'mailbox', isOn: true } as const;
   onTouchScreen(BROWSER_CAPABILITIES, {
     snapshot: snapshot({ conversation: conversationOf([row]) }),
   });
@@ -65,8 +65,8 @@ test('the line about the mailbox says what it does for the user', async () => {
 
 test('a private chat has a line about the mailbox only if somebody has switched it', async () => {
   const switched = (at: number, isOn: boolean) => {
-    const { author, id, place, protocol, sentAt, seq } = textRow(at);
-    return { author, id, place, protocol, sentAt, seq, kind: 'mailbox', isOn } as const;
+    const { author, id, rowIndex, protocol, sentAt, seq } = textRow(at);
+    return { author, id, rowIndex, protocol, sentAt, seq, kind: 'mailbox', isOn } as const;
   };
   const rows = [foundedRow(), switched(2, true), switched(3, false), switched(4, true)];
   const direct = { founder: member(1).key, to: member(2).name };

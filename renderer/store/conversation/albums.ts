@@ -5,7 +5,14 @@
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
 import type { ConversationState } from './conversation.ts';
-import { continuesGroup, isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
+import {
+  continuesGroup,
+  isText,
+  rowAt,
+  totalRowCount,
+  type ShownRow,
+  type TextRow,
+} from './rows.ts';
 
 /** A picture's position in its album line. */
 export interface AlbumTile {
@@ -36,7 +43,7 @@ interface Range {
   readonly from: RowIndex;
   readonly to: RowIndex;
   /** Whether a divider is above this row, which starts a new album. */
-  readonly isApart: (row: ShownRow, place: RowIndex) => boolean;
+  readonly isApart: (row: ShownRow, rowIndex: RowIndex) => boolean;
 }
 
 /** The album position of each row in a range. */
@@ -44,19 +51,19 @@ export function tilesIn(
   conversation: ConversationState,
   { from, isApart, to }: Range,
 ): readonly AlbumTile[] {
-  const joins = (place: RowIndex): boolean => {
-    const row = rowAt(conversation, place);
-    return joinsAlbum(row, rowAt(conversation, place - 1)) && !isApart(row, place);
+  const joins = (rowIndex: RowIndex): boolean => {
+    const row = rowAt(conversation, rowIndex);
+    return joinsAlbum(row, rowAt(conversation, rowIndex - 1)) && !isApart(row, rowIndex);
   };
-  const last = rowCount(conversation);
+  const last = totalRowCount(conversation);
   const tiles: AlbumTile[] = [];
   let begin = from;
   while (begin > 1 && from - begin < SCAN_ROWS_MAX && joins(begin)) begin -= 1;
   while (begin <= to) {
     let end = begin;
     while (end < last && end - begin < SCAN_ROWS_MAX && joins(end + 1)) end += 1;
-    for (let place = Math.max(begin, from); place <= Math.min(end, to); place += 1) {
-      tiles.push(tileOf(place - begin, end - begin + 1, rowAt(conversation, begin)));
+    for (let rowIndex = Math.max(begin, from); rowIndex <= Math.min(end, to); rowIndex += 1) {
+      tiles.push(tileOf(rowIndex - begin, end - begin + 1, rowAt(conversation, begin)));
     }
     begin = end + 1;
   }

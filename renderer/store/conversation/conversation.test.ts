@@ -21,9 +21,9 @@ import {
   withViewport,
 } from './conversation.ts';
 
-/** A conversation of `places` rows, none of them loaded. */
-function long(places: number) {
-  return conversationIn(conversationOf([], { places, seq: places }), []);
+/** A conversation of `rowCount` rows, none of them loaded. */
+function long(rowCount: number) {
+  return conversationIn(conversationOf([], { rowCount, seq: rowCount }), []);
 }
 
 test('inserting rows is idempotent and independent of order', () => {
@@ -45,8 +45,8 @@ test.each([
   [1, 0],
   [PAGE_SIZE, 0],
   [PAGE_SIZE + 1, 1],
-])('position %i is on page %i', (place, page) => {
-  expect(pageOf(place)).toBe(page);
+])('position %i is on page %i', (rowIndex, page) => {
+  expect(pageOf(rowIndex)).toBe(page);
 });
 
 describe('pending messages', () => {
@@ -87,7 +87,7 @@ test('pages far from the viewport and from the end are evicted', () => {
     conversation = withRows(conversation, textRows(page * PAGE_SIZE + 1, (page + 1) * PAGE_SIZE));
   }
   expect(conversation.pages.size).toBe(PAGES_MAX);
-  expect(finalRowAt(conversation, conversation.places)).toBeDefined();
+  expect(finalRowAt(conversation, conversation.rowCount)).toBeDefined();
   expect(finalRowAt(conversation, 50 * PAGE_SIZE)).toBeDefined();
   expect(finalRowAt(conversation, 1)).toBeUndefined();
 });

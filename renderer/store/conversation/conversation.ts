@@ -41,7 +41,7 @@ export interface ConversationState extends Omit<ConversationView, 'rows'> {
 export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
   seq: 0,
-  places: 0,
+  rowCount: 0,
   end: null,
   pages: new Map(),
   newestIn: new Map(),
@@ -58,7 +58,7 @@ export function conversationIn(
   pending: readonly PendingMessage[],
   order = BY_POSITION,
 ): ConversationState {
-  const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.places };
+  const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.rowCount };
   return withRows(withPendingReplaced(empty, pending), rows);
 }
 
@@ -70,20 +70,20 @@ export function topicFilterOf({ topic }: Pick<ConversationState, 'topic'>): {
 }
 
 /** The index of the page that holds a row. */
-export function pageOf(place: RowIndex): number {
-  return Math.floor((place - 1) / PAGE_SIZE);
+export function pageOf(rowIndex: RowIndex): number {
+  return Math.floor((rowIndex - 1) / PAGE_SIZE);
 }
 
 /** The stored final row at an index, if it is loaded. */
-export function finalRowAt({ pages }: ConversationState, place: RowIndex): Row | undefined {
-  return pages.get(pageOf(place))?.[(place - 1) % PAGE_SIZE];
+export function finalRowAt({ pages }: ConversationState, rowIndex: RowIndex): Row | undefined {
+  return pages.get(pageOf(rowIndex))?.[(rowIndex - 1) % PAGE_SIZE];
 }
 
 /** Whether every row of a page up to the end is loaded. */
-export function isPageComplete({ pages, places }: ConversationState, page: number): boolean {
+export function isPageComplete({ pages, rowCount }: ConversationState, page: number): boolean {
   const slots = pages.get(page);
   if (slots === undefined) return false;
-  const wanted = Math.min(PAGE_SIZE, places - page * PAGE_SIZE);
+  const wanted = Math.min(PAGE_SIZE, rowCount - page * PAGE_SIZE);
   for (let slot = 0; slot < wanted; slot += 1) {
     if (slots[slot] === undefined) return false;
   }
@@ -93,13 +93,13 @@ export function isPageComplete({ pages, places }: ConversationState, page: numbe
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: ConversationState,
-  { end, isShifted, rowGeneration, places, rows, seq, finalized }: RowsChange,
+  { end, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
 ): ConversationState {
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
-  const changed = { ...conversation, rowGeneration, seq, places, end, pages, newestIn };
+  const changed = { ...conversation, rowGeneration, seq, rowCount, end, pages, newestIn };
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 
@@ -110,14 +110,14 @@ export function withRows(conversation: ConversationState, rows: readonly Row[]):
   const newestIn = new Map(conversation.newestIn);
   const copied = new Map<number, (Row | undefined)[]>();
   for (const row of rows) {
-    const page = pageOf(row.place);
+    const page = pageOf(row.rowIndex);
     let slots = copied.get(page);
     if (slots === undefined) {
       slots = [...(pages.get(page) ?? [])];
       copied.set(page, slots);
       pages.set(page, slots);
     }
-    slots[(row.place - 1) % PAGE_SIZE] = row;
+    slots[(row.rowIndex - 1) % PAGE_SIZE] = row;
     newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
   }
   return withPagesEvicted({ ...conversation, pages, newestIn });
@@ -147,8 +147,13 @@ export function withOrder(conversation: ConversationState, order: PendingOrder):
 }
 
 /** Records the viewport's position, so that the pages around it are not evicted. */
-export function withViewport(conversation: ConversationState, place: RowIndex): ConversationState {
-  return place === conversation.viewport ? conversation : { ...conversation, viewport: place };
+export function withViewport(
+  conversation: ConversationState,
+  rowIndex: RowIndex,
+): ConversationState {
+  return rowIndex === conversation.viewport
+    ? conversation
+    : { ...conversation, viewport: rowIndex };
 }
 
 function withPendingReplaced(
@@ -170,8 +175,11 @@ function withPendingReplaced(
  * The ids of the newest final rows. Events may repeat what the snapshot held, but an event in flight cannot concern a
  * message that became final more than two pages ago.
  */
-function newestFinalIds({ pages, places }: ConversationState): ReadonlySet<MessageId | undefined> {
-  const newest = pageOf(Math.max(places, 1));
+function newestFinalIds({
+  pages,
+  rowCount,
+}: ConversationState): ReadonlySet<MessageId | undefined> {
+  const newest = pageOf(Math.max(rowCount, 1));
   return new Set(
     [newest, newest - 1].flatMap((page) => pages.get(page) ?? []).map((row) => row?.id),
   );
@@ -181,7 +189,7 @@ function newestFinalIds({ pages, places }: ConversationState): ReadonlySet<Messa
 function withPagesEvicted(conversation: ConversationState): ConversationState {
   const { pages } = conversation;
   if (pages.size <= PAGES_MAX) return conversation;
-  const end = pageOf(conversation.places);
+  const end = pageOf(conversation.rowCount);
   const here = pageOf(Math.max(conversation.viewport, 1));
   const nearest = [...pages.keys()].sort((a, b) => distance(a) - distance(b));
   function distance(page: number): number {

@@ -7,7 +7,7 @@ import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
-import { type MessageRow, newestMessagePlace, rowAt } from './rows.ts';
+import { type MessageRow, newestMessageIndex, rowAt } from './rows.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
@@ -120,7 +120,7 @@ export function isDeliveryStale(
   row: MessageRow,
 ): boolean {
   const { conversation, status } = facts;
-  const newest = rowAt(conversation, newestMessagePlace(conversation));
+  const newest = rowAt(conversation, newestMessageIndex(conversation));
   if (newest.kind !== 'message' || newest.author === row.author) return false;
   return recipientsOf(status).length === 1 && deliveryOf(facts, row)?.kind === 'delivered';
 }

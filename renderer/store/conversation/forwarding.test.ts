@@ -10,21 +10,25 @@ const size = { width: 4, height: 3, size: 1 };
 const file = { name: 'a.jpg', media: 'picture', digest: 'aa', thumbnail, ...size } as const;
 
 /** Rows 1 to 9 and 250 are texts. Ben's album fills 10 to 247, and his next one starts with a caption at 248. */
-function row(place: number) {
-  const part = { id: `m${place}`, author: keyOf(2), sentAt: 1_700_000_000_000 + place };
-  if (place < 10 || place === 250) return textRow(place, part);
-  return textRow(place, { ...part, file, text: place === 10 || place === 248 ? 'Look' : '' });
+function row(rowIndex: number) {
+  const part = { id: `m${rowIndex}`, author: keyOf(2), sentAt: 1_700_000_000_000 + rowIndex };
+  if (rowIndex < 10 || rowIndex === 250) return textRow(rowIndex, part);
+  return textRow(rowIndex, {
+    ...part,
+    file,
+    text: rowIndex === 10 || rowIndex === 248 ? 'Look' : '',
+  });
 }
 
-async function forwarded(place: number) {
+async function forwarded(rowIndex: number) {
   const loaded = Array.from({ length: 50 }, (_, i) => row(201 + i));
   const fake = createFakeBridge({
     snapshot: snapshot({ conversation: conversationOf(loaded) }),
     row,
   });
   const { actions, close, store } = createChatStore(fake.bridge);
-  await expect.poll(() => store.getState().conversation.places).toBe(250);
-  await actions.forwardMessage(rowAt(store.getState().conversation, place) as TextRow);
+  await expect.poll(() => store.getState().conversation.rowCount).toBe(250);
+  await actions.forwardMessage(rowAt(store.getState().conversation, rowIndex) as TextRow);
   close();
   const { dialog } = store.getState();
   return dialog?.kind === 'forward' ? dialog.messages.map((message) => message.file) : null;

@@ -12,8 +12,8 @@ import {
   withRows,
   withViewport,
 } from './conversation.ts';
-import { forwardOf, placeOf } from './references.ts';
-import { isText, rowAt, rowCount, type ShownRow, type TextRow } from './rows.ts';
+import { forwardOf, rowIndexOf } from './references.ts';
+import { isText, rowAt, totalRowCount, type ShownRow, type TextRow } from './rows.ts';
 
 export function createForwarding(
   requests: Pick<IpcRequests, 'loadRows'>,
@@ -35,26 +35,26 @@ async function albumOf(
   { loadRows }: Pick<IpcRequests, 'loadRows'>,
 ): Promise<readonly TextRow[]> {
   let conversation = shown;
-  const start = placeOf(conversation, message.id);
+  const start = rowIndexOf(conversation, message.id);
   if (start === null) return [message];
 
-  async function load(place: RowIndex): Promise<ShownRow> {
-    if (place <= conversation.places && finalRowAt(conversation, place) === undefined) {
-      const from = pageOf(place) * PAGE_SIZE + 1;
+  async function load(rowIndex: RowIndex): Promise<ShownRow> {
+    if (rowIndex <= conversation.rowCount && finalRowAt(conversation, rowIndex) === undefined) {
+      const from = pageOf(rowIndex) * PAGE_SIZE + 1;
       const rows = await loadRows({ from, limit: PAGE_SIZE, ...topicFilterOf(conversation) });
-      conversation = withRows(withViewport(conversation, place), rows);
+      conversation = withRows(withViewport(conversation, rowIndex), rows);
     }
-    return rowAt(conversation, place);
+    return rowAt(conversation, rowIndex);
   }
 
   const album: ShownRow[] = [message];
-  for (let place = start - 1; place >= 1; place -= 1) {
-    const above = await load(place);
+  for (let rowIndex = start - 1; rowIndex >= 1; rowIndex -= 1) {
+    const above = await load(rowIndex);
     if (!joinsAlbum(album[0] ?? message, above)) break;
     album.unshift(above);
   }
-  for (let place = start + 1; place <= rowCount(conversation); place += 1) {
-    const below = await load(place);
+  for (let rowIndex = start + 1; rowIndex <= totalRowCount(conversation); rowIndex += 1) {
+    const below = await load(rowIndex);
     if (!joinsAlbum(below, album.at(-1) ?? message)) break;
     album.push(below);
   }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findNewHits } from '../../features/search/new-hits.ts';
 import { EMPTY_CONVERSATION, withOrder, withPendingMessages } from './conversation.ts';
-import { rowCount, rowWithContext } from './rows.ts';
+import { totalRowCount, rowWithContext } from './rows.ts';
 
 const idOf = (n) => `message ${n}`;
 const keyOf = (n) => `member ${n}`;
@@ -23,7 +23,7 @@ function pending(n, others = {}) {
 const timesIn = ({ foldedPending }) => foldedPending.rows.map(({ sentAt }) => sentAt);
 const gapsIn = (conversation) =>
   Array.from(
-    { length: rowCount(conversation) },
+    { length: totalRowCount(conversation) },
     (_, i) => rowWithContext(conversation, i + 1).isBelowHistoryGap,
   );
 

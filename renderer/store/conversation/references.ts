@@ -11,7 +11,7 @@ import {
   isText,
   type MessageRow,
   rowAt,
-  rowCount,
+  totalRowCount,
   rowShown,
   type ShownRow,
   type TextRow,
@@ -47,19 +47,19 @@ export function messageById(
   { conversation, referenced }: Pick<ChatState, 'conversation' | 'referenced'>,
   id: MessageId,
 ): MessageRow | null | undefined {
-  const { foldedPending, places } = conversation;
+  const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
-  if (pending !== -1) return messageOf(rowAt(conversation, places + pending + 1));
+  if (pending !== -1) return messageOf(rowAt(conversation, rowCount + pending + 1));
   const row = loadedRow(conversation, id) ?? referenced.get(id);
   return row === undefined || row === null ? row : messageOf(rowShown(conversation, row));
 }
 
 /** The position of a loaded or pending message; null for others. */
-export function placeOf(conversation: ConversationState, id: MessageId): RowIndex | null {
-  const { foldedPending, places } = conversation;
+export function rowIndexOf(conversation: ConversationState, id: MessageId): RowIndex | null {
+  const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
-  if (pending !== -1) return places + pending + 1;
-  return loadedRow(conversation, id)?.place ?? null;
+  if (pending !== -1) return rowCount + pending + 1;
+  return loadedRow(conversation, id)?.rowIndex ?? null;
 }
 
 /** The nearest picture or video among the loaded rows, above the message (`step` -1) or below it (1); null if there is none nearby. */
@@ -68,13 +68,13 @@ export function adjacentPicture(
   id: MessageId,
   step: -1 | 1,
 ): MessageId | null {
-  const from = placeOf(conversation, id);
+  const from = rowIndexOf(conversation, id);
   if (from === null) return null;
-  const last = rowCount(conversation);
+  const last = totalRowCount(conversation);
   for (let away = 1; away <= SCAN_ROWS_MAX; away += 1) {
-    const place = from + away * step;
-    if (place < 1 || place > last) return null;
-    const row = rowAt(conversation, place);
+    const rowIndex = from + away * step;
+    if (rowIndex < 1 || rowIndex > last) return null;
+    const row = rowAt(conversation, rowIndex);
     if (isText(row) && /^(?:picture|video)$/.test(row.content.file?.media ?? '')) return row.id;
   }
   return null;
@@ -85,8 +85,8 @@ export function voiceAbove(
   { conversation }: Pick<ChatState, 'conversation'>,
   id: MessageId,
 ): MessageId | null {
-  const place = placeOf(conversation, id) ?? 1;
-  const row = place > 1 ? rowAt(conversation, place - 1) : null;
+  const rowIndex = rowIndexOf(conversation, id) ?? 1;
+  const row = rowIndex > 1 ? rowAt(conversation, rowIndex - 1) : null;
   if (row === null || !isText(row) || row.content.file === undefined) return null;
   return isVoice(row.content.file) ? row.id : null;
 }
@@ -151,9 +151,9 @@ export function lastMessage(
   conversation: ConversationState,
   isWanted: (message: TextRow) => boolean,
 ): TextRow | null {
-  const last = rowCount(conversation);
-  for (let place = last; place > Math.max(0, last - SCAN_ROWS_MAX); place -= 1) {
-    const row = rowAt(conversation, place);
+  const last = totalRowCount(conversation);
+  for (let rowIndex = last; rowIndex > Math.max(0, last - SCAN_ROWS_MAX); rowIndex -= 1) {
+    const row = rowAt(conversation, rowIndex);
     if (isText(row) && row.content.isUnsigned !== true && isWanted(row)) return row;
   }
   return null;

@@ -28,12 +28,12 @@ import {
   latestTimestampsAbove,
   type SystemNote,
   rowAt,
-  rowCount,
+  totalRowCount,
 } from './rows.ts';
 
 describe('system notes', () => {
-  const { id, place, protocol, sentAt, seq } = textRow(1);
-  const base = { id, place, protocol, sentAt, seq, author: keyOf(2) };
+  const { id, rowIndex, protocol, sentAt, seq } = textRow(1);
+  const base = { id, rowIndex, protocol, sentAt, seq, author: keyOf(2) };
   const notes: readonly (readonly [Row, string])[] = [
     [foundedRow(), 'Ann started the group'],
     [joinedRow(2, [2]), 'Ben Okafor joined'],
@@ -69,7 +69,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
     waitingMessage('b', { id: 'b' }),
   ];
   const conversation = conversationIn(conversationOf(textRows(1, 2)), waiting);
-  const rows = Array.from({ length: rowCount(conversation) + 1 }, (_, i) => {
+  const rows = Array.from({ length: totalRowCount(conversation) + 1 }, (_, i) => {
     const row = rowAt(conversation, i + 1);
     if (row.kind !== 'message') return row.kind;
     return [row.state, row.content.kind === 'text' ? row.content.text : row.content.kind];
@@ -101,9 +101,9 @@ describe('groups of rows', () => {
     [4, false],
     [5, false],
     [6, false],
-  ])('row %i continues the group: %s', (place, expected) => {
-    const above = place === 1 ? null : rowAt(conversation, place - 1);
-    expect(continuesGroup(rowAt(conversation, place), above)).toBe(expected);
+  ])('row %i continues the group: %s', (rowIndex, expected) => {
+    const above = rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1);
+    expect(continuesGroup(rowAt(conversation, rowIndex), above)).toBe(expected);
   });
 });
 
@@ -132,7 +132,7 @@ describe('the latest timestamp above a row', () => {
     const pages = Array.from({ length: PAGES_MAX + 5 }, (_, page) =>
       textRow(1_000 + page * PAGE_SIZE),
     );
-    const later = withRows(withViewport({ ...conversation, places: 9_000 }, 5_000), pages);
+    const later = withRows(withViewport({ ...conversation, rowCount: 9_000 }, 5_000), pages);
     expect(finalRowAt(later, 2)).toBeUndefined();
     const range = { from: 900, to: 900, until: Infinity };
     expect(latestTimestampsAbove(later, range)).toEqual([at(3).sentAt]);
@@ -148,7 +148,7 @@ describe('the latest timestamp above a row', () => {
 });
 
 test('a row keeps its identity when other pages load, so it is not re-rendered', () => {
-  const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), places: 900 };
+  const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), rowCount: 900 };
   const after = withRows(before, textRows(500, 501));
   expect(rowAt(after, 500).kind).toBe('message');
   expect(rowAt(after, 2)).toBe(rowAt(before, 2));

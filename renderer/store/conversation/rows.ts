@@ -80,21 +80,21 @@ export type ShownRow = MessageRow | SystemRow | PlaceholderRow;
 const PLACEHOLDER: PlaceholderRow = { kind: 'placeholder' };
 
 /** Final rows come first, then pending ones. Positions start at 1. */
-export function rowCount({ foldedPending, places }: ConversationState): number {
-  return places + foldedPending.rows.length;
+export function totalRowCount({ foldedPending, rowCount }: ConversationState): number {
+  return rowCount + foldedPending.rows.length;
 }
 
 /** The row at a position. */
-export function rowAt(conversation: ConversationState, place: RowIndex): ShownRow {
-  const { foldedPending, places } = conversation;
-  if (place > places) {
-    const pending = foldedPending.rows[place - places - 1];
+export function rowAt(conversation: ConversationState, rowIndex: RowIndex): ShownRow {
+  const { foldedPending, rowCount } = conversation;
+  if (rowIndex > rowCount) {
+    const pending = foldedPending.rows[rowIndex - rowCount - 1];
     if (pending === undefined) return PLACEHOLDER;
     const state =
       pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'provisional';
     return messageIn(pending, { state, seq: null, protocol: null });
   }
-  const stored = finalRowAt(conversation, place);
+  const stored = finalRowAt(conversation, rowIndex);
   return stored === undefined ? PLACEHOLDER : rowShown(conversation, stored);
 }
 
@@ -112,24 +112,27 @@ export interface RowWithContext {
   readonly end: ProtocolSummary | null;
 }
 
-export function rowWithContext(conversation: ConversationState, place: RowIndex): RowWithContext {
+export function rowWithContext(
+  conversation: ConversationState,
+  rowIndex: RowIndex,
+): RowWithContext {
   const { pendingJoins } = conversation.foldedPending;
-  const row = rowAt(conversation, place);
+  const row = rowAt(conversation, rowIndex);
   return {
     row,
-    above: place === 1 ? null : rowAt(conversation, place - 1),
+    above: rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1),
     joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
-    joinedBelow: place === rowCount(conversation) ? pendingJoins.get(null) : undefined,
+    joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.belowGap,
-    end: place === conversation.places ? conversation.end : null,
+    end: rowIndex === conversation.rowCount ? conversation.end : null,
   };
 }
 
 /** The position of the newest loaded message; system notes may follow it. */
-export function newestMessagePlace(conversation: ConversationState): RowIndex {
-  let place = rowCount(conversation);
-  while (place > 1 && rowAt(conversation, place).kind === 'system') place -= 1;
-  return place;
+export function newestMessageIndex(conversation: ConversationState): RowIndex {
+  let rowIndex = totalRowCount(conversation);
+  while (rowIndex > 1 && rowAt(conversation, rowIndex).kind === 'system') rowIndex -= 1;
+  return rowIndex;
 }
 
 /** Maximum number of rows to scan backwards for the user's newest message. */
@@ -143,10 +146,14 @@ export function newestOwnMessage(
 ): MessageId | null {
   const known = newestOwn.get(conversation);
   if (known !== undefined) return known;
-  const end = rowCount(conversation);
+  const end = totalRowCount(conversation);
   let found: MessageId | null = null;
-  for (let place = end; found === null && place > Math.max(0, end - OWN_SEARCH_MAX); place -= 1) {
-    const row = rowAt(conversation, place);
+  for (
+    let rowIndex = end;
+    found === null && rowIndex > Math.max(0, end - OWN_SEARCH_MAX);
+    rowIndex -= 1
+  ) {
+    const row = rowAt(conversation, rowIndex);
     if (row.kind === 'placeholder') break;
     if (row.kind === 'message' && row.author === self) found = row.id;
   }
@@ -166,8 +173,8 @@ export function rowsBetween(
   { from, to }: RowRange,
 ): readonly (MessageRow | SystemRow)[] | null {
   const rows: (MessageRow | SystemRow)[] = [];
-  for (let place = from; place <= to; place += 1) {
-    const row = rowAt(conversation, place);
+  for (let rowIndex = from; rowIndex <= to; rowIndex += 1) {
+    const row = rowAt(conversation, rowIndex);
     if (row.kind === 'placeholder') return null;
     rows.push(row);
   }
@@ -230,28 +237,30 @@ export function latestTimestampsAbove(
   conversation: ConversationState,
   { from, to, until }: { readonly from: RowIndex; readonly to: RowIndex; readonly until: number },
 ): readonly number[] {
-  const { newestIn, foldedPending, places } = conversation;
-  const writtenAt = (place: RowIndex): number => {
+  const { newestIn, foldedPending, rowCount } = conversation;
+  const writtenAt = (rowIndex: RowIndex): number => {
     const row =
-      place > places ? foldedPending.rows[place - places - 1] : finalRowAt(conversation, place);
+      rowIndex > rowCount
+        ? foldedPending.rows[rowIndex - rowCount - 1]
+        : finalRowAt(conversation, rowIndex);
     return row !== undefined && row.sentAt < until ? row.sentAt : 0;
   };
-  const page = pageOf(Math.max(1, Math.min(from, places)));
+  const page = pageOf(Math.max(1, Math.min(from, rowCount)));
   let newest = 0;
   for (const [other, there] of newestIn) {
     if (other >= page) continue;
     if (there < until) newest = Math.max(newest, there);
-    else for (const place of placesOn(other)) newest = Math.max(newest, writtenAt(place));
+    else for (const rowIndex of rowIndexesOn(other)) newest = Math.max(newest, writtenAt(rowIndex));
   }
   const found: number[] = [];
-  for (let place = page * PAGE_SIZE + 1; place <= to; place += 1) {
-    if (place >= from) found.push(newest);
-    newest = Math.max(newest, writtenAt(place));
+  for (let rowIndex = page * PAGE_SIZE + 1; rowIndex <= to; rowIndex += 1) {
+    if (rowIndex >= from) found.push(newest);
+    newest = Math.max(newest, writtenAt(rowIndex));
   }
   return found;
 }
 
-function placesOn(page: number): readonly RowIndex[] {
+function rowIndexesOn(page: number): readonly RowIndex[] {
   return Array.from({ length: PAGE_SIZE }, (_, slot) => page * PAGE_SIZE + slot + 1);
 }
 

@@ -26,7 +26,7 @@ beforeEach(async () => {
   fake = createFakeBridge({
     app: appView({ groups: [groupCard(), groupCard({ ref: 'lab' })] }),
     snapshot: snapshot({ conversation: conversationOf(textRows(LAST - 9, LAST)) }),
-    row: (place) => (place % 10 === 0 ? joinedRow(place, [3]) : textRow(place)),
+    row: (rowIndex) => (rowIndex % 10 === 0 ? joinedRow(rowIndex, [3]) : textRow(rowIndex)),
   });
   chat = createChatStore(fake.bridge);
   await settled();
@@ -38,8 +38,8 @@ async function settled(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-async function choose(place: number, isRange = false): Promise<void> {
-  chat.actions.toggleSelected(`m${place}`, isRange);
+async function choose(rowIndex: number, isRange = false): Promise<void> {
+  chat.actions.toggleSelected(`m${rowIndex}`, isRange);
   await settled();
 }
 
@@ -95,7 +95,7 @@ test('a selection survives the eviction of its page', async () => {
   fake.emit('rows-changed', {
     ...changeTo(),
     seq: LAST,
-    places: LAST,
+    rowCount: LAST,
     rows: [{ ...textRow(7), kind: 'erased' } as ReturnType<typeof textRow>],
   });
   expect(chosen()).toEqual([]);

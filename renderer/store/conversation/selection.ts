@@ -9,7 +9,7 @@ import type { ChatEvent } from '../reducer.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState, MessageSelection } from '../chat-state.ts';
 import { topicFilterOf } from './conversation.ts';
-import { messageById, placeOf } from './references.ts';
+import { messageById, rowIndexOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
 
 /** Selection limit, since each message is forwarded or deleted with its own request. */
@@ -60,10 +60,10 @@ export function createSelectionActions(
   /** Evicted rows in the range are loaded first. */
   async function addRange(first: MessageId, last: MessageId): Promise<void> {
     const { selection, conversation, referenced } = store.getState();
-    const places = [first, last].map(
-      (id) => placeOf(conversation, id) ?? referenced.get(id)?.place ?? 0,
+    const rowIndexes = [first, last].map(
+      (id) => rowIndexOf(conversation, id) ?? referenced.get(id)?.rowIndex ?? 0,
     );
-    const [from, to] = [Math.min(...places), Math.max(...places)];
+    const [from, to] = [Math.min(...rowIndexes), Math.max(...rowIndexes)];
     if (from === 0) {
       add([last], last);
       return;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { conversationOf, joinedRow, SAMPLE_NOW, status, textRow } from '../../testing/samples.ts';
 import { conversationIn } from './conversation.ts';
-import { rowAt, rowCount } from './rows.ts';
+import { rowAt, totalRowCount } from './rows.ts';
 import { transcriptOf } from './transcript.ts';
 import type { Row } from '../../../shared/view/row.ts';
 
@@ -9,7 +9,9 @@ const HOUR_MS = 3_600_000;
 
 function copied(...rows: readonly Row[]): string {
   const conversation = conversationIn(conversationOf(rows), []);
-  const all = Array.from({ length: rowCount(conversation) }, (_, i) => rowAt(conversation, i + 1));
+  const all = Array.from({ length: totalRowCount(conversation) }, (_, i) =>
+    rowAt(conversation, i + 1),
+  );
   return transcriptOf(all, status(), SAMPLE_NOW + 24 * HOUR_MS);
 }
 

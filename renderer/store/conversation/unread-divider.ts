@@ -10,7 +10,7 @@ export interface DividerChange {
   /** The final rows that have just changed. */
   readonly final?: readonly Row[];
   /** Other members' messages that are shown for the first time. The id is null for a batch whose rows are not loaded. */
-  readonly arrived: readonly { readonly id: MessageId | null; readonly place?: RowIndex }[];
+  readonly arrived: readonly { readonly id: MessageId | null; readonly rowIndex?: RowIndex }[];
 }
 
 /**
@@ -19,10 +19,10 @@ export interface DividerChange {
  */
 export function withDividerPlaced(
   attention: AttentionState,
-  { foldedPending, places }: ConversationState,
+  { foldedPending, rowCount }: ConversationState,
   change?: DividerChange,
 ): AttentionState {
-  const { dividerPlace, dividerMessage, isDividerStale } = attention;
+  const { dividerIndex, dividerMessage, isDividerStale } = attention;
   if (dividerMessage === null) return attention;
   const hasStayed = change?.before.attention.dividerMessage === dividerMessage && !isDividerStale;
   const arrived = hasStayed ? change.arrived : [];
@@ -31,17 +31,17 @@ export function withDividerPlaced(
     ...arrived.map(({ id }) => id),
     ...(hasStayed ? othersFrom(dividerMessage, change) : []),
   ]);
-  const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, place }) =>
-    below.has(id) ? (place ?? []) : [],
+  const final = [...arrived, ...(change?.final ?? [])].flatMap(({ id, rowIndex }) =>
+    below.has(id) ? (rowIndex ?? []) : [],
   );
   if (final.length > 0) {
     const first = final.reduce((a, b) => Math.min(a, b));
-    return { ...attention, dividerPlace: first, dividerMessage: null };
+    return { ...attention, dividerIndex: first, dividerMessage: null };
   }
   const at = foldedPending.rows.findIndex(({ id }) => below.has(id));
   return {
     ...attention,
-    dividerPlace: at === -1 ? dividerPlace : places + at + 1,
+    dividerIndex: at === -1 ? dividerIndex : rowCount + at + 1,
     dividerMessage: foldedPending.rows[at]?.id ?? null,
   };
 }

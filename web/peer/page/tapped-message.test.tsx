@@ -41,17 +41,17 @@ async function tapOn(message: string) {
   return { actions: chat.actions, fake, state, tap };
 }
 
-test.each([202, 7])('final message %i is shown, loaded or not', async (place) => {
-  const { state } = await tapOn(`m${place}`);
-  await expect.poll(() => state().destination).toMatchObject({ place });
+test.each([202, 7])('final message %i is shown, loaded or not', async (rowIndex) => {
+  const { state } = await tapOn(`m${rowIndex}`);
+  await expect.poll(() => state().destination).toMatchObject({ rowIndex });
 });
 
 test('a message that arrives later is shown while pending, and followed when it moves', async () => {
   const { fake, state } = await tapOn('late');
   fake.emit('message-accepted', LATE);
-  expect(state().destination).toMatchObject({ place: 204 });
+  expect(state().destination).toMatchObject({ rowIndex: 204 });
   fake.emit('rows-changed', changeTo(textRow(204)));
-  expect(state().destination).toMatchObject({ place: 205 });
+  expect(state().destination).toMatchObject({ rowIndex: 205 });
 });
 
 test('it is shown in its topic', async () => {
@@ -65,7 +65,7 @@ test('it is shown in its topic', async () => {
   const conversation = conversationOf([], { rowGeneration: 2, topic: TRIP.id });
   fake.answers.snapshot = { ...fake.answers.snapshot, conversation, pending: [late] };
   fake.emit('rows-changed', { ...changeTo(), rowGeneration: 2 });
-  await expect.poll(() => state().destination).toMatchObject({ place: 1 });
+  await expect.poll(() => state().destination).toMatchObject({ rowIndex: 1 });
 });
 
 test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([

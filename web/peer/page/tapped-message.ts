@@ -4,7 +4,7 @@
  */
 import type { ChatState } from '../../../renderer/store/chat-state.ts';
 import type { ChatStore } from '../../../renderer/store/chat-store.ts';
-import { messageById, placeOf } from '../../../renderer/store/conversation/references.ts';
+import { messageById, rowIndexOf } from '../../../renderer/store/conversation/references.ts';
 import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { topicById } from '../../../renderer/store/topics.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -54,7 +54,7 @@ function followMessage(
       once(`find ${conversation.seq}`, () => actions.ensureMessageLoaded(message));
     } else if (topic === conversation.topic) {
       if (pending === undefined) stop();
-      once(`jump ${placeOf(conversation, message)}`, () => actions.goToMessage(message));
+      once(`jump ${rowIndexOf(conversation, message)}`, () => actions.goToMessage(message));
     } else {
       once(`topic ${topic}`, () => void actions.showTopic({ topic: topic ?? null }));
     }

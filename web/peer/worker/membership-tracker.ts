@@ -15,7 +15,7 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
-import { deletedIdIn, DELETION, FILE } from '../../../shared/record/record.ts';
+import { deletedIdIn, DELETION, FILE, recordTypeOf } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/peer/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
@@ -132,8 +132,10 @@ export class MembershipTracker {
     if (author !== this.#self || this.#own.has(id)) return;
     // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
     const message = { id, author, after, sentAt, body: body.slice() };
-    this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && body[0] === FILE });
-    const deleted = this.#own.get((body[0] === DELETION ? deletedIdIn(body) : null) ?? '');
+    this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && recordTypeOf(body) === FILE });
+    const deleted = this.#own.get(
+      (recordTypeOf(body) === DELETION ? deletedIdIn(body) : null) ?? '',
+    );
     if (deleted !== undefined) deleted.isPinned = false;
     this.hasChanged = true;
   }

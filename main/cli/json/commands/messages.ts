@@ -1,7 +1,7 @@
 /** JSON commands that change or annotate an earlier message. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
-import { OPTION } from '../../../../shared/record/record.ts';
+import { OPTION, recordTypeOf } from '../../../../shared/record/record.ts';
 import { type JsonCommand, recordCommand } from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
@@ -12,7 +12,9 @@ const BAD_PREVIEW = '"preview" needs an "address" and a "title", and "site" is a
 
 const deletable: TargetCheck = (target, peer) =>
   authorOnly(target, peer) ??
-  (target.body[0] === OPTION ? 'an option goes only with its list: people may be on it' : null);
+  (recordTypeOf(target.body) === OPTION
+    ? 'an option goes only with its list: people may be on it'
+    : null);
 
 export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
   return {

@@ -66,8 +66,8 @@ export class ConversationQueries implements QueryHandlers {
     return conversation.ask({ kind: 'search', ...args, names, topics, hiders });
   }
 
-  findPlace(args: GroupArgs<'findPlace'>): Promise<Answer<'findPlace'>> {
-    return this.#options.conversation.ask({ kind: 'place', ...args });
+  findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {
+    return this.#options.conversation.ask({ kind: 'rowIndex', ...args });
   }
 
   /** An export source over the final messages and the pending ones. */
@@ -88,7 +88,7 @@ export class ConversationQueries implements QueryHandlers {
       onRead,
       topics,
       names: displayNamesOf(members),
-      places: conversation.allTopics.places,
+      rowCount: conversation.allTopics.rowCount,
       readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.#options.files.completeFile(message)),

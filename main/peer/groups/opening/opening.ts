@@ -146,7 +146,7 @@ export function inviteGroupName(invite: string | null): string {
   return parseLink(invite)?.name ?? '';
 }
 
-/** An invite's inviter, group name, expiry and people; empty values if it is malformed. */
+/** An invite's inviter, group name and expiry; empty values if it is malformed. */
 export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
   const parsed = parseLink(invite);
   if (parsed === null) return { by: '', to: '', until: 0 };

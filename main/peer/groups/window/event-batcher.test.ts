@@ -20,22 +20,22 @@ afterEach(() => {
 
 function describeEvent(event: RendererEvent): string {
   if (event.kind === 'rows-changed') {
-    const { places, rows, finalized } = event.payload;
+    const { rowCount, rows, finalized } = event.payload;
     expect(finalized).toEqual(rows.map(({ id }) => id));
-    expect(places).toBe(rows.at(-1)?.place);
-    return rows.map(({ place }) => place).join('+');
+    expect(rowCount).toBe(rows.at(-1)?.rowIndex);
+    return rows.map(({ rowIndex }) => rowIndex).join('+');
   }
   return event.kind === 'message-accepted' ? event.payload.id : event.kind;
 }
 
-function final(...places: number[]): RendererEvent {
-  return finalIn('a', ...places);
+function final(...rowIndexes: number[]): RendererEvent {
+  return finalIn('a', ...rowIndexes);
 }
 
-function finalIn(group: string, ...places: number[]): RendererEvent {
-  const rows = places.map((place) => ({ place, id: `m${place}` }) as Row);
-  const last = places.at(-1) ?? 0;
-  const view = { rowGeneration: 1, seq: last, places: last, end: null, rows };
+function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
+  const rows = rowIndexes.map((rowIndex) => ({ rowIndex, id: `m${rowIndex}` }) as Row);
+  const last = rowIndexes.at(-1) ?? 0;
+  const view = { rowGeneration: 1, seq: last, rowCount: last, end: null, rows };
   const finalized = rows.map(({ id }) => id);
   return {
     kind: 'rows-changed',

@@ -26,6 +26,8 @@ import {
   MESSAGE_REQUESTS,
   NEARBY_REQUESTS,
   QUERY_REQUESTS,
+  REACHABILITY_REQUESTS,
+  type ReachabilityHandlers,
   READ_STATE_REQUESTS,
   type ReadStateHandlers,
   RECOVERY_REQUESTS,
@@ -35,25 +37,18 @@ import {
   START_SCREEN_REQUESTS,
   SYSTEM_REQUESTS,
   TOPIC_REQUESTS,
+  TURNED_AWAY_REQUESTS,
+  type TurnedAwayHandlers,
   WINDOW_REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import type { OpenGroup } from '../open/open-group.ts';
 
-const {
-  dismissTurnedAway,
-  listenOnAllInterfaces,
-  setInviteReach,
-  setNatTraversal,
-  ...SESSION_REQUESTS
-} = GROUP_REQUESTS;
-const REACHABILITY_REQUESTS = { listenOnAllInterfaces, setInviteReach, setNatTraversal };
-
 /** A group's handlers. `open` is null unless the group is open. */
-type GroupRequestHandlers = Pick<GroupHandlers, keyof typeof SESSION_REQUESTS> & {
-  readonly reachability: Pick<GroupHandlers, keyof typeof REACHABILITY_REQUESTS>;
-  readonly turnedAway: Pick<GroupHandlers, 'dismissTurnedAway'>;
+type GroupRequestHandlers = GroupHandlers & {
+  readonly reachability: ReachabilityHandlers;
+  readonly turnedAway: TurnedAwayHandlers;
   readonly readState: ReadStateHandlers;
   readonly mailbox: MailboxHandlers;
   readonly marks: MarkHandlers;
@@ -91,9 +86,9 @@ const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
   [RECOVERY_REQUESTS, to((handlers) => handlers.user.recovery)],
   [LISTING_REQUESTS, to((handlers) => handlers.windowSession.listings)],
   [SYSTEM_REQUESTS, to((handlers) => handlers.system)],
-  [SESSION_REQUESTS, inGroup(to((group) => group))],
+  [GROUP_REQUESTS, inGroup(to((group) => group))],
   [REACHABILITY_REQUESTS, inGroup(to((group) => group.reachability))],
-  [{ dismissTurnedAway }, inGroup(to((group) => group.turnedAway))],
+  [TURNED_AWAY_REQUESTS, inGroup(to((group) => group.turnedAway))],
   [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
   [MARK_REQUESTS, inGroup(to((group) => group.marks))],
   [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],

@@ -187,7 +187,7 @@ test.each([true, false])(
       const presence = {
         readTo: () => 0,
         pendingReads: () => tracker.pendingReads,
-        seen: (who, frame) => tracker.receive(who, frame),
+        onPresence: (who, frame) => tracker.receive(who, frame),
       };
       const peer = (started.peer = await person.start({ presence }));
       return { key: peer.status().key, peer, tracker };

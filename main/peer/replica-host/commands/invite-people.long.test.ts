@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../../../shared/assert.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
-import { inviteSummary } from '../../groups/opening/opening.ts';
+import { parseInvite } from '../../keys/invite.ts';
 import {
   finalAt,
   joinPeer,
@@ -19,7 +19,7 @@ test('a link counts current persons and names its maker first; a device link nam
   const { peer: ben } = await startVoter(2, { invite: await linkOf(ada), name: 'Ben Okafor' });
   await linkPeer(3, ada);
   const { peer: nameless } = await joinPeer(4, ada);
-  const peopleAtBen = async () => inviteSummary(await linkOf(ben)).people;
+  const peopleAtBen = async () => valueOf(parseInvite(await linkOf(ben))).people;
   await finalAt(ben, nameless.messages.sendText({ text: 'hello' }));
   expect(await peopleAtBen()).toEqual({ count: 3, names: ['Ben', 'Ada'] });
   await finalAt(ben, ada.membership.removeMember({ who: nameless.status().key }));

@@ -11,7 +11,14 @@ import {
   OPTIONS_MAX,
   listOptionProblem,
 } from '../../../../shared/record/list.ts';
-import { ADMIN_CLOSING, CLOSING, LIST, OPTION, PICK } from '../../../../shared/record/record.ts';
+import {
+  ADMIN_CLOSING,
+  CLOSING,
+  LIST,
+  OPTION,
+  PICK,
+  recordTypeOf,
+} from '../../../../shared/record/record.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { badCommand } from './command-errors.ts';
@@ -81,7 +88,7 @@ export class ListCommands implements ListHandlers {
   async closeList({ message }: Closing, correlationId?: unknown): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
-    if (found?.body[0] !== LIST) return badCommand(NO_LIST);
+    if (found === null || recordTypeOf(found.body) !== LIST) return badCommand(NO_LIST);
     const isOwn = group.isSelf(found.author);
     if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
     return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }), correlationId);

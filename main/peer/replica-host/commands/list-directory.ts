@@ -13,6 +13,7 @@ import {
   OPTION,
   DEVICE_DELETION,
   REMOVAL,
+  recordTypeOf,
 } from '../../../../shared/record/record.ts';
 import {
   foldPending,
@@ -70,7 +71,7 @@ export class ListDirectory {
     if (target === null) return;
     const records = this.#recordsOf(target);
     if (entry === null) records.set(message.id, records.get(message.id) ?? messageOf(message));
-    else if (OPTION_OR_CLOSING.has(entry.body[0])) records.set(entry.id, copyOf(entry));
+    else if (OPTION_OR_CLOSING.has(recordTypeOf(entry.body))) records.set(entry.id, copyOf(entry));
     else records.delete(entry.id);
     if (records.size === 0) this.#records.delete(target);
   }
@@ -115,7 +116,8 @@ export class ListDirectory {
   async #find(message: MessageId): Promise<Entry | Message | null> {
     const { history, status } = this.#deps;
     const found = await history.find(message);
-    if (found?.body[0] !== LIST || history.hiderOf(message) !== null) return null;
+    if (found === null || recordTypeOf(found.body) !== LIST || history.hiderOf(message) !== null)
+      return null;
     const [entry] = await history.read({ only: { message }, from: 1, to: Infinity });
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
@@ -142,7 +144,7 @@ export class ListDirectory {
       const payload = payloadOf(body);
       return 'message' in payload
         ? payload.message === list.id
-        : body[0] === DEPARTURE || body[0] === REMOVAL;
+        : recordTypeOf(body) === DEPARTURE || recordTypeOf(body) === REMOVAL;
     });
   }
 
@@ -187,6 +189,8 @@ function isFinal(message: Entry | Message): message is Entry {
 /** The message that a record of {@link OPTION_OR_CLOSING} or {@link DELETION_OR_HIDING} is about; null for other records. */
 function targetOf({ body }: Message): MessageId | null {
   const payload =
-    OPTION_OR_CLOSING.has(body[0]) || DELETION_OR_HIDING.has(body[0]) ? payloadOf(body) : null;
+    OPTION_OR_CLOSING.has(recordTypeOf(body)) || DELETION_OR_HIDING.has(recordTypeOf(body))
+      ? payloadOf(body)
+      : null;
   return payload !== null && 'message' in payload ? payload.message : null;
 }

@@ -2,7 +2,7 @@
 import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { isAdmission, RETIREMENT } from '../../../../shared/record/record.ts';
+import { isAdmission, RETIREMENT, recordTypeOf } from '../../../../shared/record/record.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Refusal } from '../../network/connections.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
@@ -126,7 +126,7 @@ export class AccessEnforcer {
     const { isFinal, message, vouchers = [] } = evidence;
     const { core, group } = this.#deps;
     if (group.roster?.removed.get(group.self)?.id !== message.id) return;
-    if (message.body[0] === RETIREMENT && !isFinal) return;
+    if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
     const records = [...vouchers, message];
     for (const record of at === 'front' ? records.toReversed() : records)
       core.persistPending(record, at);

@@ -22,7 +22,12 @@ import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { AliasDirectory } from '../../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../../shared/record/group-profile.ts';
-import { FEATURES, isControlRecord, RETIREMENT } from '../../../../shared/record/record.ts';
+import {
+  FEATURES,
+  isControlRecord,
+  RETIREMENT,
+  recordTypeOf,
+} from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';
@@ -199,7 +204,7 @@ export class Members {
     return {
       ...(roster.admins.has(key) && { admin: true }),
       ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),
-      ...(removal?.body[0] === RETIREMENT && { retired: true }),
+      ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
       ...(isUninvited && { uninvited: true }),
       ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
       ...(device?.admission && { invitedWith: device.admission.invite.key }),

@@ -3,7 +3,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import { ok } from '../../../../shared/result.ts';
 import { SILENT } from '../../replica-host/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
-import { GroupMailbox } from './group-mailbox.ts';
+import { MailboxSetup } from './mailbox-setup.ts';
 import { RelaySupply } from './relay-supply.ts';
 
 const DAY_MS = 86_400_000;
@@ -41,7 +41,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   let status = { ...statusAt(1), members: [{ ...self, ...(isAdmin && { admin: true }) }] };
   const chooseRelays = async ({ relays }) => ok(String(chosen.push(relays)));
   const record = {};
-  const mailbox = new GroupMailbox('group', {
+  const mailbox = new MailboxSetup('group', {
     supply,
     log: SILENT,
     onCardChanged: () => {},

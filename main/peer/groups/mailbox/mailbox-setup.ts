@@ -22,7 +22,7 @@ const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
 
-export interface GroupMailboxOptions {
+export interface MailboxSetupOptions {
   /** Null if this app uses no mailbox in any group. */
   readonly supply: Supply | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
@@ -33,13 +33,13 @@ export interface GroupMailboxOptions {
   readonly onCardChanged: () => void;
 }
 
-export class GroupMailbox implements MailboxHandlers {
+export class MailboxSetup implements MailboxHandlers {
   readonly #ref: GroupRef;
-  readonly #options: GroupMailboxOptions;
+  readonly #options: MailboxSetupOptions;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
-  constructor(ref: GroupRef, options: GroupMailboxOptions) {
+  constructor(ref: GroupRef, options: MailboxSetupOptions) {
     this.#ref = ref;
     this.#options = options;
   }
