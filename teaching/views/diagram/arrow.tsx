@@ -13,6 +13,8 @@ export interface ArrowProps extends ArrowSegment {
   readonly words: string;
   /** The label's position as a fraction of the arrow's length. */
   readonly wordsAt: number;
+  /** The label would cover another, so it shows only while the arrow is pointed at or picked. */
+  readonly isCrowded?: boolean;
   readonly onPick: (number: number) => void;
   /** Called when the user drags the arrow away. */
   readonly onDrag: (number: number) => void;
@@ -44,7 +46,11 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
         <path className="arrow-loss" d="M-5-5L5 5M5-5L-5 5" transform={`translate(${x2} ${y2})`} />
       )}
       {words !== '' && (
-        <text className="arrow-words" transform={`${middle} rotate(${angle})`}>
+        <text
+          className="arrow-words"
+          data-crowded={props.isCrowded}
+          transform={`${middle} rotate(${angle})`}
+        >
           {words}
         </text>
       )}

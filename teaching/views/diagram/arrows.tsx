@@ -85,7 +85,7 @@ function wordsOf(
   { letter, nameOf, labels, room, zoom }: DiagramContext,
   line: Line,
   whole: number,
-): { readonly words: string; readonly wordsAt: number } {
+): { readonly words: string; readonly wordsAt: number; readonly isCrowded?: boolean } {
   const letters = Math.floor((Math.min(room, whole) - 20) / letter);
   const text = texts.frameLabel(content, nameOf);
   if (isQuiet || letters < 4 || zoom < 1) return { words: '', wordsAt: 0.5 };
@@ -98,7 +98,8 @@ function wordsOf(
   // A frame in flight is labelled at the position that it will have after delivery.
   const drawn = Math.abs(line.x2 - line.x1) || 1;
   const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * whole };
-  const part = labels.placeOf(number, arrived, halfWidth, bounds);
+  const free = labels.placeOf(number, arrived, halfWidth, bounds);
+  const part = free ?? bounds[0];
   const isThere = (part * whole + halfWidth) / drawn <= 1.02;
-  return { words: isThere ? words : '', wordsAt: (part * whole) / drawn };
+  return { words: isThere ? words : '', wordsAt: (part * whole) / drawn, isCrowded: free === null };
 }

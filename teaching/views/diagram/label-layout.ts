@@ -23,7 +23,7 @@ interface Box {
 }
 
 export class LabelLayout {
-  readonly #places = new Map<number, number>();
+  readonly #places = new Map<number, number | null>();
   #boxes: Box[] = [];
   #axis: TimeAxis | null = null;
   #room = 0;
@@ -36,19 +36,19 @@ export class LabelLayout {
     this.#boxes = [];
   }
 
-  /** The label's centre as a fraction of the arrow, between `from` (preferred) and `to`. */
+  /** The label's centre as a fraction of the arrow, between `from` (preferred) and `to`. Null if it would cover another. */
   placeOf(
     frame: number,
     line: ArrowSegment,
     halfWidth: number,
     [from, to]: readonly [number, number],
-  ): number {
+  ): number | null {
     const known = this.#places.get(frame);
     const candidates = known === undefined ? [0, 0.35, 0.7, 1] : [];
     const parts = candidates.map((step) => from + step * (to - from));
-    const part = known ?? parts.find((each) => this.#isFree(boxAt(line, halfWidth, each))) ?? from;
+    const part = known ?? parts.find((each) => this.#isFree(boxAt(line, halfWidth, each))) ?? null;
     this.#places.set(frame, part);
-    this.#boxes.push(boxAt(line, halfWidth, part));
+    if (part !== null) this.#boxes.push(boxAt(line, halfWidth, part));
     return part;
   }
 
