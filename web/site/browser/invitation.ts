@@ -29,13 +29,13 @@ export function showInvitation(isOnPhone: boolean): void {
     openChat(invite.value);
     return;
   }
+  showWhomToAsk(sanitizeLine(invite.value.by));
   if (hasExpired(invite.value, Date.now())) {
     refuse('#expired', isOnPhone);
     return;
   }
   showFace(invite.value);
   if (invite.value.people !== null) showPeople(invite.value.people);
-  showWhomToAsk(sanitizeLine(invite.value.by));
   // The site's browser peer reaches a group only through its mailbox.
   const isByMailbox = invite.value.relays.length > 0;
   find('#only-near').hidden = isByMailbox || addressScopeOf(invite.value.seeds) !== 'network';
@@ -126,9 +126,10 @@ function showFace({ group, name }: InviteLink): void {
 }
 
 function showWhomToAsk(by: string): void {
-  for (const line of document.querySelectorAll<HTMLElement>('.unsure')) {
+  if (by === '') return;
+  for (const line of document.querySelectorAll<HTMLElement>('.unsure, #expired p')) {
     line.textContent = (line.dataset['words'] ?? '').replace('{by}', () => by);
-    line.hidden = by === '';
+    line.hidden = false;
   }
 }
 

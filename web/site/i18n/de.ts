@@ -144,6 +144,7 @@ export const siteGerman: SiteTexts = {
     damagedWords:
       'Sie wurde auf dem Weg zu dir abgeschnitten. Wer sie geschickt hat, soll dir den ganzen Link noch einmal schicken.',
     expired: 'Diese Einladung ist abgelaufen',
+    expiredAsk: 'Bitte {by} um eine neue.',
     expiredWords: 'Bitte die Person, die sie geschickt hat, um eine neue.',
     browserAgain: 'Chat öffnen',
     name: 'Dein Name',

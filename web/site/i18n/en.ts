@@ -142,6 +142,7 @@ export const siteEnglish = {
     damagedWords:
       'It was cut on its way to you. Ask the person who sent it to send you the whole link once more.',
     expired: 'This invitation has run out',
+    expiredAsk: 'Ask {by} for a new one.',
     expiredWords: 'Ask the person who sent it for a new one.',
     name: 'Your name',
     nameMissing: 'Type the name that the others will see.',

@@ -25,7 +25,9 @@ export function InvitationPage(props: {
         </div>
         <div id="expired" role="alert" hidden>
           <h1>{t.expired}</h1>
-          <p className="lead">{t.expiredWords}</p>
+          <p className="lead" data-words={t.expiredAsk}>
+            {t.expiredWords}
+          </p>
         </div>
         <BrowserOffer place={place} texts={texts} />
         <section id="on-phone" className="card" hidden>
