@@ -173,3 +173,31 @@ test.each([
   expect(besides(first, second)).toContain(second);
   expect(besides(first, second)).not.toContain('(2)');
 });
+
+test.each([
+  [[{ removed: true }], ['Ben']],
+  [
+    [{ removed: true }, {}, {}],
+    ['Ben (1)', 'Ben', 'Ben (3)'],
+  ],
+  [
+    [{ removed: true }, { removed: true }, {}],
+    ['Ben (1)', 'Ben (2)', 'Ben'],
+  ],
+  [
+    [{}, { removed: true }, {}],
+    ['Ben', 'Ben (2)', 'Ben (3)'],
+  ],
+  [
+    [{ removed: true }, {}, { name: 'Ben (1)' }],
+    ['Ben (1)', 'Ben', 'Ben (1) (1)'],
+  ],
+])('a removal frees a name in the window: %j', (fields, names) => {
+  const bens = fields.map((one, i) => ({
+    id: APP_FOUNDER_ID - i,
+    key: `k${i}`,
+    name: 'Ben',
+    ...one,
+  }));
+  expect([...windowNamesOf(bens).values()]).toEqual(names);
+});

@@ -73,14 +73,36 @@ const windowNamesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<Person
 export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
   const cached = windowNamesCache.get(members);
   if (cached !== undefined) return cached;
-  if (!hasTypedIds({ members })) return displayNamesOf(members);
-  const made = uniqueNames(members, (member, isTaken) => {
+  const made = hasTypedIds({ members }) ? namesWithIds(members) : namesAfterRemovals(members);
+  windowNamesCache.set(members, made);
+  return made;
+}
+
+function namesWithIds(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+  return uniqueNames(members, (member, isTaken) => {
     let name = plainName(member);
     while (isTaken(name)) name += ` (id ${member.id})`;
     return name;
   });
-  windowNamesCache.set(members, made);
-  return made;
+}
+
+/**
+ * A removed “Ann” becomes “Ann (1)” and frees her name for a namesake, who is often the same person on a new phone. Only admins
+ * remove, so no member can take a name over this way.
+ */
+function namesAfterRemovals(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+  const names = displayNamesOf(members);
+  if (!members.some(({ removed }) => removed === true)) return names;
+  const kept = personsOf(members).filter(({ removed }) => removed !== true);
+  const inUse = new Set(kept.map((member) => skeletonOf(plainName(member))));
+  return uniqueNames(members, (member, isTaken) => {
+    const plain = plainName(member);
+    const givesWay = member.removed === true && inUse.has(skeletonOf(plain));
+    if (!givesWay && !isTaken(plain)) return plain;
+    let name = names.get(member.key) ?? plain;
+    while (name === plain || isTaken(name)) name += ' (1)';
+    return name;
+  });
 }
 
 /** Names each person by seniority. `freeName` must return a name that is not taken. */
@@ -122,6 +144,18 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   const made = new Set([...bySkeleton.values()].flatMap((keys) => (keys.length > 1 ? keys : [])));
   namesakesCache.set(members, made);
   return made;
+}
+
+/** The current member because of whom `who` has a number after their name; null if there is none. */
+export function seniorNamesakeOf(
+  members: readonly MemberDevice[],
+  who: MemberDevice,
+): MemberDevice | null {
+  const [names, skeleton] = [windowNamesOf(members), skeletonOf(plainName(who))];
+  const holder = personsOf(members).find(
+    ({ key }) => skeletonOf(names.get(key) ?? '') === skeleton,
+  );
+  return holder !== undefined && holder.key !== who.key && isCurrentMember(holder) ? holder : null;
 }
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */

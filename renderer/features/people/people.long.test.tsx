@@ -2,6 +2,7 @@
 import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
+import { APP_FOUNDER_ID } from '../../../shared/model.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { club, conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
@@ -63,6 +64,22 @@ test('the removal dialog identifies which of two members with the same name is r
   expect(question.textContent).toContain('Who took my bike?');
   await userEvent.click(within(question).getByRole('button', { name: 'Remove' }));
   expect(fake.requests.at(-1)).toMatchObject({ name: 'removeMember', args: { who: keyOf(9) } });
+});
+
+test('an admin replaces a member who has joined again, and the other invitations stay open', async () => {
+  const members = club().members.map((one) => ({
+    ...one,
+    admitted: one.id,
+    id: one.id === 20 ? APP_FOUNDER_ID : one.id,
+  }));
+  const fake = await openClub({ ...club(), members });
+  await userEvent.click(within(people()).getByRole('button', { name: 'Ben (2)' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Replace the earlier Ben…' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Remove' }));
+  expect(fake.requests.at(-1)).toMatchObject({
+    name: 'removeMember',
+    args: { who: keyOf(2), revokesInvites: false },
+  });
 });
 
 test.each([

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
+import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
 import {
   authorName,
   describeRoute,
@@ -23,7 +24,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const { setAdmin, openDialog } = useActions();
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
-  const [isRemoving, setRemoving] = useState(false);
+  const [removing, setRemoving] = useState<PersonKey | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const isTouch = useIsTouch();
   const member = personEntryOf(status, who);
@@ -35,19 +36,27 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
     setProblem(changed.ok ? null : changed.error.message);
   }
 
-  if (isRemoving) {
-    return <RemovalDialog who={who} onCancel={() => setRemoving(false)} onClose={onClose} />;
+  if (removing !== null) {
+    return (
+      <RemovalDialog
+        who={removing}
+        isReplaced={removing !== who}
+        onCancel={() => setRemoving(null)}
+        onClose={onClose}
+      />
+    );
   }
   return (
     <Dialog title={name} onClose={onClose}>
       <MemberPortrait who={who} />
       <WriteTo status={status} who={who} name={name} onClose={onClose} />
       <Facts member={member} name={name} />
+      <ReplaceOffer member={member} onReplace={setRemoving} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         {!isSelf(status, who) && isAdmin(status) && (
           <>
-            <button type="button" className="button" onClick={() => setRemoving(true)}>
+            <button type="button" className="button" onClick={() => setRemoving(who)}>
               {t.person.remove}
             </button>
             <button
@@ -70,6 +79,29 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
         )}
       </div>
     </Dialog>
+  );
+}
+
+/** A member who has lost their device joins again as a new person. An admin can then remove the earlier one, which frees the name. */
+function ReplaceOffer(props: {
+  readonly member: MemberDevice;
+  readonly onReplace: (earlier: PersonKey) => void;
+}) {
+  const { member, onReplace } = props;
+  const status = useChat((state) => state.status);
+  if (status === null || !isAdmin(status) || hasTypedIds(status)) return null;
+  const earlier = seniorNamesakeOf(status.members, member);
+  if (earlier === null || isSelf(status, earlier.key)) return null;
+  // A removal revokes the removed member's invite, on which a pending admission may depend.
+  if (member.admitted === undefined && member.invitedWith === earlier.invitedWith) return null;
+  const name = authorName(status, earlier.key);
+  return (
+    <div className="dialog-note">
+      <p>{t.person.isBack(name)}</p>
+      <button type="button" className="button" onClick={() => onReplace(earlier.key)}>
+        {t.person.replace(name)}
+      </button>
+    </div>
   );
 }
 

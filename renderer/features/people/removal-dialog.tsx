@@ -13,6 +13,8 @@ import { PersonActivity } from './person-activity.tsx';
 
 export function RemovalDialog(props: {
   readonly who: PersonKey;
+  /** The member has joined again with a new device, so there is nobody to keep out. */
+  readonly isReplaced: boolean;
   readonly onCancel: () => void;
   readonly onClose: () => void;
 }) {
@@ -21,7 +23,7 @@ export function RemovalDialog(props: {
   const name = useChat(({ status }) => authorName(status, who));
   const isNamesake = useChat(({ status }) => namesakesIn(status?.members ?? []).has(who));
   const hasOtherInvites = useAsyncValue(getInvites)?.some(({ maker }) => maker !== who) === true;
-  const [revokesInvites, setRevokesInvites] = useState(true);
+  const [revokesInvites, setRevokesInvites] = useState(!props.isReplaced);
   const texts = t.person.removing;
 
   return (

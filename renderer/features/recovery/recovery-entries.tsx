@@ -5,7 +5,9 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
+import { isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner } from '../shell/banner.tsx';
@@ -17,6 +19,8 @@ const RestoreDialog = lazy(async () => ({
 
 /** How long after joining a group the recovery file is offered. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * DAY_MS;
+/** An admin on a phone is asked sooner: Safari erases an unused page after seven days, which may leave the group without an admin. */
+const PHONE_ADMIN_AFTER_MS = DAY_MS;
 
 export function RecoveryDialog(props: {
   readonly kind: 'recovery' | 'restore';
@@ -26,17 +30,22 @@ export function RecoveryDialog(props: {
   return <Shown onClose={props.onClose} />;
 }
 
-function isOffered({ app: { devices, groups, recovery } }: ChatState): boolean {
+function isOffered(
+  { app: { devices, groups, recovery }, status }: ChatState,
+  isTouch: boolean,
+): boolean {
   if (recovery?.file !== null || recovery.isOfferDismissed || recovery.coverable.length === 0)
     return false;
   const isOnlyDevice = (devices?.list.length ?? 1) === 1;
-  return isOnlyDevice && groups.some(({ joinedAt }) => Date.now() - joinedAt >= OFFER_AFTER_MS);
+  const afterMs = isTouch && isAdmin(status) ? PHONE_ADMIN_AFTER_MS : OFFER_AFTER_MS;
+  return isOnlyDevice && groups.some(({ joinedAt }) => Date.now() - joinedAt >= afterMs);
 }
 
 /** Offers a recovery file while the user has only this device. */
 export function RecoveryOffer() {
   const { dismissRecoveryNotice, openDialog } = useActions();
-  if (!useChat(isOffered)) return null;
+  const isTouch = useIsTouch();
+  if (!useChat((state) => isOffered(state, isTouch))) return null;
   return (
     <Banner kind="recovery">
       <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>

@@ -111,6 +111,9 @@ export const group = {
     joined: (day: string) => `In der Gruppe seit ${day}.`,
     wroteLast: (day: string, text: string) => `Letzte Nachricht, ${day}: „${text}“`,
     namesake: 'Noch jemand hier heißt so. Diese Person entfernst du:',
+    isBack: (name: string) =>
+      `Ist das ${name} mit neuem Handy oder Browser? Frag zur Sicherheit nach.`,
+    replace: (name: string) => `Früheren Eintrag von ${name} ersetzen …`,
     isCompared: (name: string) => `Du hast geprüft, dass es wirklich ${name} ist.`,
     notCompared: (name: string) => `Du hast noch nicht geprüft, ob es wirklich ${name} ist.`,
     compare: 'Prüfen …',

@@ -119,6 +119,8 @@ export const group = {
     joined: (day: string) => `In the group since ${day}.`,
     wroteLast: (day: string, text: string) => `Last message, ${day}: “${text}”`,
     namesake: 'Somebody else here has the same name. This is the person you are removing:',
+    isBack: (name: string) => `Is this ${name} on a new phone or browser? Ask ${name} to be sure.`,
+    replace: (name: string) => `Replace the earlier ${name}…`,
     isCompared: (name: string) => `You have checked that it is really ${name}.`,
     notCompared: (name: string) => `You have not checked yet that it is really ${name}.`,
     compare: 'Check it…',
