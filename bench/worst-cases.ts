@@ -46,7 +46,7 @@ const departures: Case = (size) => {
   const body = unsigned(DEPARTURE, new Uint8Array(0));
   const entries = times(size, (n) => ({ ...messageOf(n, n), seq: n, body }));
   const profile = new GroupProfile(() => true);
-  return () => entries.map((entry) => profile.applyCommitted(entry));
+  return () => entries.map((entry) => profile.applyFinal(entry));
 };
 
 const reactions: Case = (size) => {

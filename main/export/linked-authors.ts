@@ -26,7 +26,7 @@ export class LinkedAuthors {
     this.#roster ??= new Roster(entry.author, { isSigned, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);
     const isLinked = person !== entry.author && this.#roster.isFinalMember(entry.author);
-    if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyCommitted(entry);
+    if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyFinal(entry);
     return isLinked ? person : null;
   }
 }

@@ -127,10 +127,10 @@ class MembersFromLog {
       this.#roster.applyVoters(entry.seq, keys);
       this.#state.trackVoters(entry.seq, voters);
     } else if (entry.kind === 'message' && isControlRecord(entry.body)) {
-      this.#state.applyCommitted(entry);
-      this.#roster.applyCommitted(entry);
-      this.#topics.applyCommitted(entry, this.#roster);
-      this.#info.applyCommitted(entry, this.#roster);
+      this.#state.applyFinal(entry);
+      this.#roster.applyFinal(entry);
+      this.#topics.applyFinal(entry, this.#roster);
+      this.#info.applyFinal(entry, this.#roster);
       const key = entry.author;
       // A member who has never been a voter appears in no voter set.
       if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });

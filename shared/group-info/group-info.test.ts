@@ -67,7 +67,7 @@ function infoAfter(
     // Reading caches the state, which later records must update.
     void info.pins;
   }
-  if (state === 'final') for (const message of messages) info.applyCommitted(message, rights);
+  if (state === 'final') for (const message of messages) info.applyFinal(message, rights);
   return info;
 }
 

@@ -148,7 +148,7 @@ export class GroupInfo {
   }
 
   /** Applies a final message; call in log order, after the roster. Returns true if the info may have changed. */
-  applyCommitted(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+  applyFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
     const step = this.#stepOf(message, rights, () => rights.isFinalAdmin(author, seq));
     if (step === null) return false;

@@ -28,7 +28,7 @@ export class BlobDirectory {
   }
 
   /** Call it in log order. */
-  applyCommitted(
+  applyFinal(
     entry: Message & { readonly seq: Seq },
     roster: Pick<Roster, 'mayFinallyChooseRelays'>,
   ): void {

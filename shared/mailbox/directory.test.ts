@@ -38,7 +38,7 @@ test('only admins choose relays, and pending choices count together until the lo
   const [first, second, stranger] = [choice(1, 1, [A]), choice(2, 2, [B]), choice(3, 3, [C])];
   for (const one of [first, second, stranger]) mail.applyPending(one);
   expect(mail.relays(rights)).toEqual([A, B]);
-  for (const one of [first, second, stranger]) mail.applyCommitted(one, rights);
+  for (const one of [first, second, stranger]) mail.applyFinal(one, rights);
   expect(mail.relays(rights)).toEqual([B]);
 });
 
@@ -47,7 +47,7 @@ const replacedIn = (mail, pending = []) =>
 
 test('replaced relays are remembered, but not once the mailbox is off', () => {
   const mail = directory();
-  for (const one of [choice(1, 1, [A]), choice(2, 1, [B])]) mail.applyCommitted(one, rights);
+  for (const one of [choice(1, 1, [A]), choice(2, 1, [B])]) mail.applyFinal(one, rights);
   expect([mail.relays(rights), replacedIn(mail)]).toEqual([[B], [[[A], [[idOf(2)]]]]]);
   mail.applyPending(choice(3, 1, []));
   expect([mail.relays(rights), replacedIn(mail)]).toEqual([[], []]);
@@ -65,7 +65,7 @@ test('a pending choice is covered by its author’s later records, and a union b
 
 test('at most 24 relays are in use', () => {
   const mail = directory();
-  for (let n = 1; n <= 40; n++) mail.applyCommitted(choice(n, 1, [`wss://r${n}.example`]), rights);
+  for (let n = 1; n <= 40; n++) mail.applyFinal(choice(n, 1, [`wss://r${n}.example`]), rights);
   const lengths = replacedIn(mail).map(([relays]) => relays.length);
   expect(lengths).toEqual([0, ...Array(23).fill(1)]);
 });
@@ -78,12 +78,12 @@ test('another member can publish a device’s first keys, but neither forge them
   expect(mail.deviceOf(keyOf(3))?.publishedBy).toBe(keyOf(1));
   mail.applyPending(keys(3, 3, null));
   mail.applyPending(keys(4, 1, 3));
-  mail.applyCommitted(keys(2, 1, 3), rights);
+  mail.applyFinal(keys(2, 1, 3), rights);
   expect(mail.deviceOf(keyOf(3))).toBeNull();
 });
 
 test('removed and departed members have no devices', () => {
   const mail = directory();
-  for (const id of [1, 2, 9]) mail.applyCommitted(keys(id, id, id), rights);
+  for (const id of [1, 2, 9]) mail.applyFinal(keys(id, id, id), rights);
   expect(mail.devices(rights, new Set([keyOf(2)])).map(({ member }) => member.id)).toEqual([1]);
 });

@@ -67,7 +67,7 @@ export class MailDirectory {
   }
 
   /** Call in log order. Returns whether the directory may have changed. */
-  applyCommitted(entry: Message & { readonly seq: Seq }, rights: Rights): boolean {
+  applyFinal(entry: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const payload = this.#payloadOf(entry);
     if (payload?.kind === 'mailbox-key') {
       const applied = this.#appliedKeys.get(entry.id);

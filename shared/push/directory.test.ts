@@ -22,10 +22,10 @@ test('the commit of an older record does not undo a pending one', () => {
   const directory = new PushDirectory(() => true);
   directory.applyPending(subscribing(1));
   directory.applyPending(subscribing(2));
-  directory.applyCommitted(subscribing(1));
+  directory.applyFinal(subscribing(1));
   expect(directory.all.get(MIA)).toEqual(sealed(2));
-  directory.applyCommitted(subscribing(2));
-  directory.applyCommitted(subscribing(3));
+  directory.applyFinal(subscribing(2));
+  directory.applyFinal(subscribing(3));
   expect(directory.all.get(MIA)).toEqual(sealed(3));
 });
 
@@ -33,10 +33,10 @@ test.each([[encodeSealedSubscription(null)], [Uint8Array.of(1, 2, 3)]])(
   'an empty or malformed record withdraws, unless it is forged',
   (content) => {
     const directory = new PushDirectory(({ id }) => id !== 'forged');
-    directory.applyCommitted(subscribing(1));
-    directory.applyCommitted(record('forged', content));
+    directory.applyFinal(subscribing(1));
+    directory.applyFinal(record('forged', content));
     expect(directory.all.size).toBe(1);
-    directory.applyCommitted(record('own', content));
+    directory.applyFinal(record('own', content));
     expect(directory.all.size).toBe(0);
   },
 );

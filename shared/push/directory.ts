@@ -21,7 +21,7 @@ export class PushDirectory {
   }
 
   /** In log order. */
-  applyCommitted(entry: Message): void {
+  applyFinal(entry: Message): void {
     if (!this.#isPushRecord(entry)) return;
     if (this.#pending.get(entry.author) === entry.id) this.#pending.delete(entry.author);
     else if (!this.#pending.has(entry.author)) this.#apply(entry);

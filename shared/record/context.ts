@@ -45,7 +45,7 @@ const NEEDED_IN: Readonly<Record<Payload['kind'], ContextUse | 'both' | null>> =
   text: null,
   'topic-assignment': null,
   unknown: null,
-  void: null,
+  opaque: null,
 };
 
 /** The record's deduplication key: a later record with the same key replaces an earlier one. Null if the record is not needed. */

@@ -25,7 +25,7 @@ function rosterWith(records, forks = []) {
   const roster = new Roster(ada, { isSigned: () => true, verify }, forks);
   let seq = 1;
   for (const record of [admits(ada, ben, invite(ada, null)), ...records])
-    roster.applyCommitted({ ...record, seq: ++seq });
+    roster.applyFinal({ ...record, seq: ++seq });
   return roster;
 }
 
@@ -51,9 +51,9 @@ test('of two devices that retire each other the first in the log stays, also whe
   const roster = rosterWith([links(ben, phone)]);
   roster.applyPending(second);
   expect(roster.devicesOf(ben)).toEqual([phone]);
-  expect(roster.applyCommittedElsewhere(first)).toBe(true);
+  expect(roster.applyFinalElsewhere(first)).toBe(true);
   expect(roster.devicesOf(ben)).toEqual([ben]);
-  for (const record of [first, second]) roster.applyCommitted(record);
+  for (const record of [first, second]) roster.applyFinal(record);
   expect(roster.devicesOf(ben)).toEqual([ben]);
 });
 

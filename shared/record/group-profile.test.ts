@@ -21,11 +21,11 @@ test('the newest name applies, even while it is pending', () => {
   expect(state.applyPending(first)).toBe(true);
   expect(state.nameOf(ada)).toBe('Ada');
   state.applyPending(second);
-  state.applyCommitted(first);
+  state.applyFinal(first);
   expect(state.nameOf(ada)).toBe('Ada L.');
-  state.applyCommitted(second);
-  state.applyCommitted(saying(3, 2, GROUP_NAME, 'Lake weekend'));
-  expect(state.applyCommitted(saying(4, 2, TEXT, 'Hello'))).toBe(false);
+  state.applyFinal(second);
+  state.applyFinal(saying(3, 2, GROUP_NAME, 'Lake weekend'));
+  expect(state.applyFinal(saying(4, 2, TEXT, 'Hello'))).toBe(false);
   expect([state.groupName, state.nameOf(ada), state.nameOf(ben)]).toEqual([
     'Lake weekend',
     'Ada L.',
@@ -38,15 +38,15 @@ test('a name dates from the voter set or rename that introduced it; a member fro
   state.trackVoters(1, [{ key: ada }]);
   expect(state.trackVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
   expect(state.trackVoters(5, [{ key: ben }])).toBe(false);
-  state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ben'));
-  state.applyCommitted(saying(8, 1, MEMBER_NAME, 'Ben'));
+  state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ben'));
+  state.applyFinal(saying(8, 1, MEMBER_NAME, 'Ben'));
   expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
 });
 
 test('a member has the same join seq whether names or voter sets are read first', () => {
   const state = new GroupProfile(() => true);
-  state.applyCommitted(saying(7, 1, MEMBER_NAME, 'Ada'));
+  state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.trackVoters(1, [{ key: ada }]);
   state.trackVoters(4, [{ key: ada }, { key: ben }]);
   expect([state.joinedOf(ada), state.joinedOf(ben)]).toEqual([1, 4]);
@@ -55,16 +55,16 @@ test('a member has the same join seq whether names or voter sets are read first'
 
 test('a member cannot rename another member', () => {
   const state = new GroupProfile(({ author }) => author === ben);
-  expect(state.applyCommitted(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
+  expect(state.applyFinal(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
   expect(state.nameOf(ada)).toBeNull();
 });
 
 test('a departure lasts until the member announces a name again', () => {
   const state = new GroupProfile(() => true);
-  state.applyCommitted(saying(1, 1, DEPARTURE, ''));
-  state.applyCommitted(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
+  state.applyFinal(saying(1, 1, DEPARTURE, ''));
+  state.applyFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);
-  state.applyCommitted(saying(3, 1, MEMBER_NAME, 'Ada'));
+  state.applyFinal(saying(3, 1, MEMBER_NAME, 'Ada'));
   expect([...state.departed]).toEqual([]);
 });
 
@@ -77,9 +77,9 @@ test("a member's features are the ones that member last announced, even while pe
   expect(state.featuresOf(ada)).toBe(0);
   expect(state.applyPending(says(1, 1, 6))).toBe(true);
   // This record is forged in Ben's name.
-  expect(state.applyCommitted(says(3, 2, 6))).toBe(false);
+  expect(state.applyFinal(says(3, 2, 6))).toBe(false);
   expect([state.featuresOf(ada), state.featuresOf(ben)]).toEqual([6, 0]);
-  state.applyCommitted(says(1, 1, 6));
-  state.applyCommitted(says(4, 1, 2));
+  state.applyFinal(says(1, 1, 6));
+  state.applyFinal(says(4, 1, 2));
   expect(state.featuresOf(ada)).toBe(2);
 });

@@ -12,7 +12,7 @@ import type { Roster } from './roster.ts';
 
 type Persons = Pick<
   Roster,
-  'admittedDevices' | 'finalPersonOf' | 'isFinallyRetired' | 'isRetired' | 'personOf'
+  'admittedDevices' | 'finalPersonOf' | 'isRetirementFinal' | 'isRetired' | 'personOf'
 >;
 
 /** A name set by a control record. */
@@ -45,7 +45,7 @@ export class GroupProfile {
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
-  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
+  applyFinal(message: Message & { readonly seq: Seq }): boolean {
     if (this.#trackDeparture(message) || this.#trackFeatures(message)) return true;
     const naming = this.#namingIn(message);
     if (naming === null) return false;
@@ -53,7 +53,7 @@ export class GroupProfile {
     const { name, whom } = naming;
     if (this.#pending.get(whom)?.by === naming.by) this.#pending.delete(whom);
     if (whom === null) this.#final.set(null, naming);
-    if (whom === null || this.#persons()?.isFinallyRetired(whom) === true) return true;
+    if (whom === null || this.#persons()?.isRetirementFinal(whom) === true) return true;
     const person = this.#persons()?.finalPersonOf(whom) ?? whom;
     if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
     this.#trackJoined(whom, message.seq);

@@ -47,20 +47,20 @@ test.each([
 ])('a record by %s counts: %s', (_, counts, message) => {
   const [pending, final] = [directory(), directory()];
   pending.applyPending(message);
-  final.applyCommitted(message);
+  final.applyFinal(message);
   expect([pending.all.size, final.all.size]).toEqual(counts ? [1, 1] : [0, 0]);
 });
 
 test('a forged or malformed record has no effect', () => {
-  expect(directory(false).applyCommitted(says(MIA, MIA))).toBe(false);
-  expect(directory().applyCommitted(record(MIA, LEARNER, Uint8Array.of(1)))).toBe(false);
+  expect(directory(false).applyFinal(says(MIA, MIA))).toBe(false);
+  expect(directory().applyFinal(record(MIA, LEARNER, Uint8Array.of(1)))).toBe(false);
   expect(decodeLearner(new Uint8Array(0))).toBeNull();
 });
 
 test('the admitter does not overrule the member', () => {
   const learners = directory();
-  learners.applyCommitted(says(MIA, MIA, { isLearner: false }));
-  learners.applyCommitted(says(ADMITTER, MIA, { after: admission.id }));
+  learners.applyFinal(says(MIA, MIA, { isLearner: false }));
+  learners.applyFinal(says(ADMITTER, MIA, { after: admission.id }));
   expect(learners.has(keyOf(MIA))).toBe(false);
 });
 
@@ -68,10 +68,10 @@ test('the first final record binds an id, until that learner takes another', () 
   const learners = directory();
   learners.applyPending(says(NOOR, NOOR, { id: 7 }));
   expect(learners.memberWithId(7)).toBeNull();
-  learners.applyCommitted(says(MIA, MIA, { id: 7 }));
-  learners.applyCommitted(says(NOOR, NOOR, { id: 7 }));
+  learners.applyFinal(says(MIA, MIA, { id: 7 }));
+  learners.applyFinal(says(NOOR, NOOR, { id: 7 }));
   expect(learners.memberWithId(7)).toBe(keyOf(MIA));
-  learners.applyCommitted(says(MIA, MIA, { id: 8 }));
+  learners.applyFinal(says(MIA, MIA, { id: 8 }));
   expect([learners.memberWithId(7), learners.memberWithId(8)]).toEqual([null, keyOf(MIA)]);
 });
 
@@ -80,9 +80,9 @@ test('only an admin forbids learners, with or without a quorum', () => {
   const policy = (by: number, isAllowed: boolean) =>
     record(by, BROWSER_POLICY, encodeBrowserPolicy({ isAllowed }));
   learners.applyPending(policy(MIA, false));
-  learners.applyCommitted(policy(MIA, false));
+  learners.applyFinal(policy(MIA, false));
   expect(learners.areForbidden).toBe(false);
-  learners.applyCommitted(policy(ADMIN, false));
+  learners.applyFinal(policy(ADMIN, false));
   expect(learners.areForbidden).toBe(true);
   learners.applyPending(policy(ADMIN, true));
   expect(learners.areForbidden).toBe(false);

@@ -37,7 +37,7 @@ export class LearnerDirectory {
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
-  applyCommitted(entry: Message & { readonly seq: Seq }): boolean {
+  applyFinal(entry: Message & { readonly seq: Seq }): boolean {
     const [payload, rights] = [this.#payloadOf(entry), this.#rights()];
     if (payload === null || rights === undefined) return false;
     const { after, author, id, seq } = entry;

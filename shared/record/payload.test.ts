@@ -147,5 +147,5 @@ test.each([
   ],
   ['a name that is too long', record(MEMBER_NAME, utf8('a'.repeat(65)))],
 ])('decodes %s as void', (_, bytes) => {
-  expect(payloadOf(bytes)).toEqual({ kind: 'void' });
+  expect(payloadOf(bytes)).toEqual({ kind: 'opaque' });
 });

@@ -200,22 +200,22 @@ export type Payload =
    * An amendment or control record that the view ignores: unknown, malformed, erased, badly signed, or decoded elsewhere
    * (such as NOTE, PUSH, DIRECT and ALIAS).
    */
-  | { readonly kind: 'void' };
+  | { readonly kind: 'opaque' };
 
 const UNKNOWN = { kind: 'unknown' } as const;
-const VOID = { kind: 'void' } as const;
+const OPAQUE = { kind: 'opaque' } as const;
 
 /** Whether a message has its author's valid signature. */
 export type IsSigned = (message: Message) => boolean;
 
 /**
- * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `void`. A forged text is
+ * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `opaque`. A forged text is
  * kept, and flagged as unsigned.
  */
 export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload {
   const payload = payloadOf(message.body);
   if (payload.kind === 'erased' || payload.kind === 'unknown' || isSigned(message)) return payload;
-  return payload.kind === 'text' ? { ...payload, isUnsigned: true } : VOID;
+  return payload.kind === 'text' ? { ...payload, isUnsigned: true } : OPAQUE;
 }
 
 /** A pending message in the form in which the peer reports it. */
@@ -243,7 +243,7 @@ export function pendingMessageOf(
 export function payloadOf(bytes: Uint8Array): Payload {
   const payload = decodePayload(bytes);
   const isDecoded = payload.kind !== 'unknown' && payload.kind !== 'erased';
-  return isDecoded || !(isControlRecord(bytes) || isAmendment(bytes)) ? payload : VOID;
+  return isDecoded || !(isControlRecord(bytes) || isAmendment(bytes)) ? payload : OPAQUE;
 }
 
 function decodePayload(bytes: Uint8Array): Payload {

@@ -47,7 +47,7 @@ function removes(by: number, who: PeerKey): Message & { seq: number } {
 /** A group founded by Ada. */
 function rosterWith(...acts: readonly (Message & { seq: number })[]): Roster {
   const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
-  for (const each of acts) roster.applyCommitted(each);
+  for (const each of acts) roster.applyFinal(each);
   return roster;
 }
 
@@ -57,9 +57,9 @@ test('a single-use invite admits one peer, even if two members accept it concurr
   const roster = rosterWith(admits(1, ben));
   roster.applyPending(byBen);
   expect([roster.isMember(dan), roster.isFinalMember(dan)]).toEqual([true, false]);
-  roster.applyCommitted(byAda);
+  roster.applyFinal(byAda);
   expect([roster.isMember(cleo), roster.isMember(dan)]).toEqual([true, false]);
-  roster.applyCommitted(byBen);
+  roster.applyFinal(byBen);
   expect(roster.isMember(dan)).toBe(false);
   const admission = { invite, who: dan, signature };
   expect(roster.finalProblemWith(admission, NOW)).toBe('used');
@@ -74,7 +74,7 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
   const { maker, ...invite } = inviteBy(ada, terms);
   const made = act(1, INVITE, encodeInvite({ ...invite, nonce: new Uint8Array(8) }));
   const roster = rosterWith(admits(1, ben), made, ...before({ ...invite, maker }));
-  roster.applyCommitted(admits(1, cleo, { ...invite, maker }));
+  roster.applyFinal(admits(1, cleo, { ...invite, maker }));
   expect(roster.isMember(cleo)).toBe(false);
 });
 
@@ -82,7 +82,7 @@ test('rejects an invite that its maker has not signed, and an admission without 
   for (const wrong of [1, 2]) {
     let asked = 0;
     const roster = new Roster(ada, { isSigned: () => true, verify: () => ++asked !== wrong });
-    roster.applyCommitted(admits(1, ben));
+    roster.applyFinal(admits(1, ben));
     expect(roster.isMember(ben)).toBe(false);
   }
 });
@@ -90,16 +90,16 @@ test('rejects an invite that its maker has not signed, and an admission without 
 test('only admins remove members, and the records of a removed member are ignored', () => {
   const roster = rosterWith(admits(1, ben), admits(1, cleo), removes(2, cleo));
   expect(roster.isMember(cleo)).toBe(true);
-  roster.applyCommitted(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
+  roster.applyFinal(act(1, APPOINTMENT, encodeAppointment({ who: ben, isAdmin: true })));
   const [byBen, byAda] = [removes(2, ada), removes(1, ben)];
   // Two admins remove each other concurrently. This peer receives one removal first, but log order decides.
   roster.applyPending(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([true, false]);
-  roster.applyCommitted(byBen);
-  roster.applyCommitted(byAda);
+  roster.applyFinal(byBen);
+  roster.applyFinal(byAda);
   expect([roster.isMember(ada), roster.isMember(ben)]).toEqual([false, true]);
   expect([...roster.admins]).toEqual([ben]);
-  roster.applyCommitted(admits(2, ada));
+  roster.applyFinal(admits(2, ada));
   expect(roster.isMember(ada)).toBe(false);
 });
 
@@ -118,7 +118,7 @@ test('verifies each of many pending admissions at most twice', () => {
   const admissions = newcomers.map((who) => admits(1, who, invite));
   for (const each of admissions) roster.applyPending(each);
   for (const each of admissions) {
-    roster.applyCommitted(each);
+    roster.applyFinal(each);
     // A peer reads the removed members after each batch.
     expect(roster.removed.size).toBe(0);
   }

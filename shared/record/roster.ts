@@ -98,7 +98,7 @@ export class Roster {
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
-  applyCommitted(message: Message & { readonly seq: Seq }): boolean {
+  applyFinal(message: Message & { readonly seq: Seq }): boolean {
     if (needsAdmin(message.body)) this.#applyAdminRecord(message);
     this.#applyDeparture(message);
     if (!this.#isMembershipRecord(message)) return false;
@@ -133,7 +133,11 @@ export class Roster {
     const isDepartureOrReturn =
       recordTypeOf(body) === DEPARTURE ||
       (recordTypeOf(body) === MEMBER_NAME && this.#departed.has(author));
-    if (!isDepartureOrReturn || payloadOf(body).kind === 'void' || !this.#checks.isSigned(message))
+    if (
+      !isDepartureOrReturn ||
+      payloadOf(body).kind === 'opaque' ||
+      !this.#checks.isSigned(message)
+    )
       return;
     if (recordTypeOf(body) === MEMBER_NAME) {
       this.#departed.delete(author);
@@ -251,7 +255,7 @@ export class Roster {
    * over all pending records but the admission of its author: if two admins removed each other, the first removal wins.
    * Returns false if it has no effect.
    */
-  applyCommittedElsewhere(message: Message): boolean {
+  applyFinalElsewhere(message: Message): boolean {
     if (!isExclusion(message.body)) return false;
     const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
@@ -297,11 +301,11 @@ export class Roster {
   /** A device stays retired if its person is removed later. */
   isRetired(device: PeerKey): boolean {
     return (
-      this.isFinallyRetired(device) || recordTypeOf(this.removed.get(device)?.body) === RETIREMENT
+      this.isRetirementFinal(device) || recordTypeOf(this.removed.get(device)?.body) === RETIREMENT
     );
   }
 
-  isFinallyRetired(device: PeerKey): boolean {
+  isRetirementFinal(device: PeerKey): boolean {
     return (this.#devices.get(device)?.until ?? Infinity) !== Infinity;
   }
 
@@ -311,7 +315,7 @@ export class Roster {
   }
 
   /** True if a final message has removed or retired this device. */
-  isFinallyRemoved(who: PeerKey): boolean {
+  isRemovalFinal(who: PeerKey): boolean {
     return this.#final.removed.has(who);
   }
 

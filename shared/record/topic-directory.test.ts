@@ -76,13 +76,13 @@ test.each<[string, readonly (readonly [number, TopicAction])[], object | undefin
   const wanted = expected === undefined ? [] : [expected];
   for (const message of messages) topics.applyPending(message, rights);
   expect(topics.all).toMatchObject(wanted);
-  for (const message of messages) topics.applyCommitted(message, rights);
+  for (const message of messages) topics.applyFinal(message, rights);
   expect(topics.all).toMatchObject(wanted);
 });
 
 test('a forged record opens no topic', () => {
   const topics = new Topics(() => false);
-  topics.applyCommitted(act(1, BEN, opens), rights);
+  topics.applyFinal(act(1, BEN, opens), rights);
   expect(topics.all).toEqual([]);
 });
 

@@ -53,7 +53,7 @@ export class Topics {
   }
 
   /** Applies a final message; call in log order. Returns true if the topics may have changed. */
-  applyCommitted(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
+  applyFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
     const act = this.#actIn(message);
     if (act === null) return false;

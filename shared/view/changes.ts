@@ -241,7 +241,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'browsers':
       case 'topic-assignment':
       case 'topic':
-      case 'void':
+      case 'opaque':
         break;
       default:
         assertNever(payload, 'record');

@@ -50,7 +50,7 @@ test('messages and first joins get consecutively numbered rows', () => {
 test('a new member who writes before becoming a voter gets one join row, above their message', () => {
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
   const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1))).toMatchObject([
     { kind: 'founded' },
     { seq: 2, kind: 'joined', people: [ben] },
@@ -101,7 +101,7 @@ test('of several removals of one member, only the first valid one gets a row', (
     removes(6, 1, 3),
   );
   const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
@@ -117,7 +117,7 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
     choosesRelays(5, 1),
   );
   const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(2)).toMatchObject([
     { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
     { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
@@ -137,7 +137,7 @@ test('a hiding counts only if its author is an admin at that seq', () => {
     hides(8, 1, 2),
   );
   const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
-  for (const entry of log) if (entry.kind === 'message') roster.applyCommitted(entry);
+  for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
   const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.decisionsFrom(1));
   expect(changes.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },

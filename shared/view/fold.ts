@@ -224,7 +224,7 @@ function foldMessage(
     case 'browsers':
     case 'topic-assignment':
     case 'topic':
-    case 'void':
+    case 'opaque':
       return { state, change: null };
     default:
       return assertNever(payload, 'record');

@@ -11,7 +11,7 @@ export const SEQ_GAP_READ_MAX = 200;
 const CAUSES = {
   text: 'message',
   unknown: 'other',
-  void: 'other',
+  opaque: 'other',
   reaction: 'reaction',
   edit: 'edit',
   'link-preview': 'edit',

@@ -218,11 +218,11 @@ function checkBody([body = NOTHING]: FuzzInput): void {
     'a record without an id, or an id without one',
   );
   if (decoded === null || message === null) {
-    const saysNothing = payload.kind === 'unknown' || payload.kind === 'void';
+    const saysNothing = payload.kind === 'unknown' || payload.kind === 'opaque';
     assertInvariant(saysNothing, `what is no record says ${payload.kind}`);
     return;
   }
-  const left = isAmendment(body) ? 'void' : 'erased';
+  const left = isAmendment(body) ? 'opaque' : 'erased';
   assertInvariant(
     !isErased(body) || payload.kind === left,
     `an erased record says ${payload.kind}`,
@@ -310,7 +310,7 @@ function checkErasing(message: Message): void {
   );
   if (body === null) return;
   const erased = { ...message, body };
-  const left = isAmendment(body) ? 'void' : 'erased';
+  const left = isAmendment(body) ? 'opaque' : 'erased';
   assertInvariant(payloadOf(body).kind === left, 'what is erased says something');
   assertInvariant(body[0] === ((message.body[0] ?? 0) | ERASED), 'the type is lost');
   assertInvariant(messageWith(body)?.id === message.id, 'the id changes with the content');

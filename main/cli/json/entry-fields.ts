@@ -171,7 +171,7 @@ function groupRecordFields(
       return { features: payload.features };
     case 'erased':
     case 'unknown':
-    case 'void':
+    case 'opaque':
       return {};
     default:
       return assertNever(payload, 'record');

@@ -74,7 +74,7 @@ export class EntryFormatter {
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
     const isVoid = needsAdmin(entry.body) && !peer.decisionsFrom(seq).byAdmins.has(seq);
-    return this.messageLine({ author, payload: isVoid ? { kind: 'void' } : payload });
+    return this.messageLine({ author, payload: isVoid ? { kind: 'opaque' } : payload });
   }
 
   #trackNumber(message: MessageId, seq: Seq): void {
@@ -199,7 +199,7 @@ function plainRecordText(
       return ' told the group what their Lockstep can read';
     case 'unknown':
       return ' sent something that needs a newer Lockstep';
-    case 'void':
+    case 'opaque':
       return ' sent something that has no effect here';
     default:
       return assertNever(payload, 'record');

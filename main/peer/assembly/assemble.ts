@@ -101,7 +101,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const lifecycle: Lifecycle = new Lifecycle(log, {
     onEvent,
     close: () => void shutdown.close(),
-    removed: () => shutdown.removed(),
+    stopAsRemoved: () => shutdown.stopAsRemoved(),
   });
   const core: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
@@ -111,7 +111,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       mailbox.afterTurn(ready);
       push.afterTurn(ready);
     },
-    accepted: (message) => outbox.accepted(message),
+    accepted: (message) => outbox.onAccepted(message),
     dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({

@@ -39,7 +39,7 @@ export interface ReadyDispatcherDeps {
   readonly members: Members;
   readonly notes: Pick<Notes, 'apply'>;
   readonly outbox: Outbox;
-  readonly recentSource: Pick<RecentSource, 'applyCommitted'>;
+  readonly recentSource: Pick<RecentSource, 'applyFinal'>;
   readonly shutdown: Pick<Shutdown, 'left'>;
   readonly status: StatusReporter;
   readonly onFinal: PeerOptions['onFinal'];
@@ -60,7 +60,7 @@ export class ReadyDispatcher {
     clocks.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
-    for (const entry of committed) this.#applyCommitted(entry, 'live');
+    for (const entry of committed) this.#applyFinal(entry, 'live');
     this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
     if (status.isDirty) this.#deps.directory.refresh();
@@ -76,16 +76,16 @@ export class ReadyDispatcher {
     status.flush(changed);
   }
 
-  #applyCommitted(entry: Entry, source: Source): void {
+  #applyFinal(entry: Entry, source: Source): void {
     const { access, additions, detached, group, members, recentSource, status } = this.#deps;
-    group.applyCommitted(entry);
-    const change = members.applyCommitted(entry);
+    group.applyFinal(entry);
+    const change = members.applyFinal(entry);
     if (change === 'roster') access.checkAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     this.#applyMessage(entry, entry, source);
     detached.trackArrival(entry.id);
-    recentSource.applyCommitted(entry);
+    recentSource.applyFinal(entry);
     additions.apply(entry);
   }
 
@@ -126,7 +126,7 @@ export class ReadyDispatcher {
     const { additions, group, history, members, outbox } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
-    if (first !== undefined) group.applyCommitted(first);
+    if (first !== undefined) group.applyFinal(first);
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
       for (const entry of entries) members.applyVoters(entry);
     }
@@ -136,7 +136,7 @@ export class ReadyDispatcher {
     }
     for (const kind of ['control-records', 'voters'] as const) {
       for await (const entries of history.all(kind, commitIndex)) {
-        for (const entry of entries) this.#applyCommitted(entry, 'replay');
+        for (const entry of entries) this.#applyFinal(entry, 'replay');
       }
     }
     const pending = uncommittedOnDisk(durable);
@@ -168,7 +168,7 @@ export class ReadyDispatcher {
     const { additions, detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'accepted':
-        outbox.accepted(event.message);
+        outbox.onAccepted(event.message);
         this.#applyPending(event.message, 'live');
         return;
       case 'provisional':

@@ -82,7 +82,7 @@ export class Shutdown {
   }
 
   /** An admin has removed this peer. Its data stay readable. */
-  removed(): void {
+  stopAsRemoved(): void {
     const { group, lifecycle, staysReadable, status } = this.#deps;
     if (staysReadable) {
       this.#becomeReadOnly();

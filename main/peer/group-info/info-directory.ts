@@ -37,7 +37,7 @@ export class InfoDirectory {
     if (roster === undefined) return false;
     return entry === null
       ? this.info.applyPending(message, roster)
-      : this.info.applyCommitted(entry, roster);
+      : this.info.applyFinal(entry, roster);
   }
 
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */

@@ -216,6 +216,12 @@ export class GroupSession {
     return this.#earlyMessagesFor(this.opener.prefill?.invite ?? null);
   }
 
+  /** Stores a text until the user is admitted. The join request carries it if it fits. */
+  queueEarlyMessage(text: string): void {
+    this.earlyMessages.add(text);
+    if (this.phase.kind !== 'open') this.peer?.latestInstance.mailbox.postGreetings();
+  }
+
   /** Stored under the group id in the invite, so that if the invite is refused, they are sent after a join with another one. */
   #earlyMessagesFor(invite: string | null): EarlyMessages {
     const key = inviteGroupId(invite) ?? this.ref;

@@ -99,7 +99,7 @@ export class UserState implements GroupListener {
 
   /** The user has written in a group or chat that has not admitted them yet. */
   onEarlyMessagesChanged(): void {
-    this.#direct.loaded?.repair();
+    this.#direct.loaded?.reconcile();
   }
 
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
@@ -113,14 +113,14 @@ export class UserState implements GroupListener {
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;
     this.#summaries.set(peer, summary);
-    void this.#repair(this.#recovery);
+    void this.#reconcile(this.#recovery);
     // While the user has no direct chat, that service is loaded only once a note arrives.
     if (this.#direct.loaded !== null || event.payload.direct !== undefined)
-      void this.#repair(this.#direct);
-    else if (before === undefined) void this.#repair(this.#direct, () => peer.notes.untilAny());
+      void this.#reconcile(this.#direct);
+    else if (before === undefined) void this.#reconcile(this.#direct, () => peer.notes.untilAny());
   }
 
-  async #repair(
+  async #reconcile(
     service: OnDemand<DirectService> | OnDemand<RecoveryService>,
     untilNeeded?: () => Promise<void>,
   ): Promise<void> {
@@ -129,13 +129,14 @@ export class UserState implements GroupListener {
       service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
     if (service.loaded === null && !isShown) await this.#afterFirstScreen();
     if (!this.#manager.hasEnded) await untilNeeded?.();
-    if (!this.#manager.hasEnded) (await service.tryLoad(this.#log))?.repair();
+    if (!this.#manager.hasEnded) (await service.tryLoad(this.#log))?.reconcile();
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
   onGroupsChanged(): void {
     this.devices.scheduleReconcile();
-    for (const { loaded } of [this.#direct, this.#recovery]) if (loaded?.isWaiting) loaded.repair();
+    for (const { loaded } of [this.#direct, this.#recovery])
+      if (loaded?.isWaiting) loaded.reconcile();
   }
 
   /** Removes the card of a group that has refused a device link. */
@@ -150,7 +151,7 @@ export class UserState implements GroupListener {
 
   onRemoved(ref: GroupRef): void {
     this.devices.onRemoved(ref);
-    for (const { loaded } of [this.#direct, this.#recovery]) loaded?.repair();
+    for (const { loaded } of [this.#direct, this.#recovery]) loaded?.reconcile();
   }
 
   beforeShutdown(): Promise<void> | undefined {

@@ -1,4 +1,4 @@
-/** Posts notices: unsealed events for peers that get no letters, at the priority of receipts. */
+/** Tells refused peers why they are refused, in unencrypted Nostr events. These are queued at the lowest priority. */
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';
 import { postStamped, type StampedPostDeps } from './stamped-post.ts';

@@ -32,7 +32,7 @@ test('a linked device writes and edits as its person until an admin retires it, 
     phone.write(TEXT, Buffer.from('send money')),
   ]);
   const roster = new Roster(ada.key, { isSigned: () => true, verify: verifySignature });
-  for (const entry of log) roster.applyCommitted(entry);
+  for (const entry of log) roster.applyFinal(entry);
   const view = ViewDatabase.temporary(group);
   onTestFinished(() => view.abandon());
   view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.decisionsFrom(1));

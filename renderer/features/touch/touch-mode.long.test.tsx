@@ -307,3 +307,20 @@ describe('a browser', () => {
     }
   });
 });
+
+test.each([true, false])(
+  'after two days only an admin is offered a recovery file: %s',
+  async (admin) => {
+    const recovery = { file: null, coverable: ['Lake'], uncovered: [], refused: [] };
+    const members = status().members.map((one) => ({ ...one, admin }));
+    onTouchScreen(BROWSER_CAPABILITIES, {
+      app: appView({ recovery, groups: [groupCard({ joinedAt: Date.now() - 2 * 86_400_000 })] }),
+      snapshot: snapshot({
+        status: status({ members }),
+        conversation: conversationOf([textRow(1)]),
+      }),
+    });
+    await screen.findByRole('log');
+    await waitFor(() => expect(screen.queryByText(t.recovery.offer) !== null).toBe(admin));
+  },
+);

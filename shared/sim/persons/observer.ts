@@ -38,8 +38,8 @@ export class Observer {
     for (const entry of log.slice(this.applied, length)) {
       this.#seen.add(entry.id);
       if (!isControlRecord(entry.body)) continue;
-      this.profile.applyCommitted(entry);
-      this.roster.applyCommitted(entry);
+      this.profile.applyFinal(entry);
+      this.roster.applyFinal(entry);
     }
     this.applied = Math.max(this.applied, length);
   }

@@ -45,14 +45,14 @@ export class DeviceSync {
   readonly #served = new Set<GroupRef>();
   /** The sets of abandoned keys whose retirement was attempted: each is tried once per run of the app. */
   readonly #abandoned = new Set<string>();
-  readonly #reconcileDue = new Alarm(() => this.#reconciler.repair());
+  readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceSyncDeps) {
     const { deviceStore, log, store } = deps;
     this.#deps = deps;
     this.#reconciler = new Reconciler({
-      repair: () => this.#reconcile(),
+      reconcile: () => this.#reconcile(),
       turnMs: TASK_MAX_MS,
       log,
     });

@@ -1,4 +1,4 @@
-/** Founds or joins the group behind a direct chat. It connects in the same ways as the group that both people are in. */
+/** Founds or joins the group behind a direct chat. It inherits the connection settings of the group that both people share. */
 import { must } from '../../../../shared/assert.ts';
 import { currentDevicesOf } from '../../../../shared/direct.ts';
 import { t } from '../../../../shared/i18n/texts.ts';

@@ -90,12 +90,12 @@ export class DirectService {
     this.#inbox = new DirectInbox(
       this.#store,
       () => this.#finder(),
-      () => this.repair(),
+      () => this.reconcile(),
       deps.log,
     );
     this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({
-      repair: () => this.#repairNow(),
+      reconcile: () => this.#reconcileNow(),
       save: () => this.#store.save(),
       log: deps.log,
     });
@@ -151,21 +151,21 @@ export class DirectService {
   }
 
   /** Call it when a group has opened or gone, or its members have changed. */
-  repair(): void {
-    this.#reconciler.repair();
+  reconcile(): void {
+    this.#reconciler.reconcile();
   }
 
   /** The messages of a group have changed. */
   onMessages(ref: GroupRef): void {
     const id = this.#deps.settings.group(ref)?.group;
-    if (id !== undefined && id in this.#store.data.offers) this.repair();
+    if (id !== undefined && id in this.#store.data.offers) this.reconcile();
   }
 
   /** A group's deliveries or connections have changed, so a note with a chat's first messages may have been handed off. */
   onProgress(ref: GroupRef): void {
     const id = this.#deps.settings.group(ref)?.group;
     const offers = Object.values(this.#store.data.offers);
-    if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.repair();
+    if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.reconcile();
   }
 
   /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
@@ -216,7 +216,7 @@ export class DirectService {
     return joined;
   }
 
-  async #repairNow(): Promise<void> {
+  async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
     await this.#inbox.notes.listen(this.#finder().groups);
     const finder = this.#finder();

@@ -46,7 +46,7 @@ export class RecoveryService {
     const store = openRecoveryStore(deps.settings, deps.log);
     [this.#deps, this.#store] = [deps, store];
     this.#reconciler = new Reconciler({
-      repair: () => this.#repairNow(),
+      reconcile: () => this.#reconcileNow(),
       save: () => {
         store.save();
         this.#updateView();
@@ -70,12 +70,12 @@ export class RecoveryService {
     return this.#store.data.restoring !== null;
   }
 
-  repair(): void {
-    this.#reconciler.repair();
+  reconcile(): void {
+    this.#reconciler.reconcile();
   }
 
   checkRecovery(): null {
-    this.repair();
+    this.reconcile();
     return null;
   }
 
@@ -195,7 +195,7 @@ export class RecoveryService {
     );
   }
 
-  async #repairNow(): Promise<void> {
+  async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
     if (this.isWaiting && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
     const { file, restoring } = this.#store.data;

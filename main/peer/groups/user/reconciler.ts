@@ -1,11 +1,11 @@
-/** A reconciliation loop: runs commands one at a time, and after each a repair that moves the actual state towards the desired one. */
+/** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
 import type { Logger } from '../../logger.ts';
 import { withTimeout } from '../../with-timeout.ts';
 
 export interface ReconcilerOptions {
   /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
-  readonly repair: () => Promise<void>;
-  /** Called after each command and each repair. */
+  readonly reconcile: () => Promise<void>;
+  /** Called after each command and each reconciliation. */
   readonly save?: () => void;
   /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
   readonly turnMs?: number;
@@ -15,25 +15,27 @@ export interface ReconcilerOptions {
 export class Reconciler {
   readonly #options: ReconcilerOptions;
   #queue: Promise<unknown> = Promise.resolve();
-  #isRepairQueued = false;
+  #isQueued = false;
 
   constructor(options: ReconcilerOptions) {
     this.#options = options;
   }
 
-  /** Queues a repair, unless one is waiting. */
-  repair(): void {
-    if (this.#isRepairQueued) return;
-    this.#isRepairQueued = true;
+  /** Queues a reconciliation, unless one is waiting. */
+  reconcile(): void {
+    if (this.#isQueued) return;
+    this.#isQueued = true;
     this.#enqueue(() => {
-      this.#isRepairQueued = false;
-      return this.#options.repair();
-    }).catch((error: unknown) => this.#options.log.error('repair-failed', { why: String(error) }));
+      this.#isQueued = false;
+      return this.#options.reconcile();
+    }).catch((error: unknown) =>
+      this.#options.log.error('reconcile-failed', { why: String(error) }),
+    );
   }
 
-  /** Queues a command, and a repair after it. */
+  /** Queues a command, and a reconciliation after it. */
   command<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    return this.#enqueue(work).finally(() => this.repair());
+    return this.#enqueue(work).finally(() => this.reconcile());
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {

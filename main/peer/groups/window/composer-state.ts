@@ -54,10 +54,9 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
     const group = this.#options.manager.get(ref);
-    group?.earlyMessages.add(text);
+    group?.queueEarlyMessage(text);
     this.#options.onEarlyMessagesChanged();
     this.sendEarlyMessages(ref);
-    group?.peer?.latestInstance.mailbox.postGreetings();
     return null;
   }
 

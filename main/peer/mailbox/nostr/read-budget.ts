@@ -20,7 +20,7 @@ export class ReadBudget {
     return this.#messages.tryTake(1, now) && this.#chars.tryTake(chars, now);
   }
 
-  allowsForgery(): boolean {
+  tryChargeForgery(): boolean {
     return this.#forgeries.tryTake(1, monotonicNow());
   }
 }

@@ -163,7 +163,7 @@ export class RelaySession {
    */
   verify(event: NostrEvent): boolean {
     if (isAuthentic(event)) return true;
-    if (!this.#endpoint.budget.allowsForgery()) this.close('forgeries');
+    if (!this.#endpoint.budget.tryChargeForgery()) this.close('forgeries');
     return false;
   }
 

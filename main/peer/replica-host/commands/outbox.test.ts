@@ -53,7 +53,7 @@ function open(): void {
 
 /** Reports a message as durable. */
 function store(id: string): void {
-  own.accepted({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
+  own.onAccepted({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
 }
 
 /** Whether a promise is resolved by the end of this turn. */

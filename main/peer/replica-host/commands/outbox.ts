@@ -127,7 +127,7 @@ export class Outbox {
   }
 
   /** Called when a submitted message is durable. */
-  accepted(message: Message): void {
+  onAccepted(message: Message): void {
     const { id } = message;
     const request = this.#submitted.get(id);
     if (request === undefined) return;

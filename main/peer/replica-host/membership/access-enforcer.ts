@@ -109,12 +109,12 @@ export class AccessEnforcer {
     const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldRemove(message)) {
       if (roster.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self) && roster.applyCommittedElsewhere(message)) {
+    } else if (isFinal && !roster.removed.has(self) && roster.applyFinalElsewhere(message)) {
       // Two admins have removed each other, and the other one's removal was committed first.
       this.#persistOwnRemoval(evidence, 'front');
     }
     if (!roster.removed.has(self)) return false;
-    this.#deps.lifecycle.removed();
+    this.#deps.lifecycle.stopAsRemoved();
     return true;
   }
 
@@ -137,7 +137,7 @@ export class AccessEnforcer {
     const { core, group, lifecycle, members } = this.#deps;
     const removed = group.roster?.removed ?? new Map<PeerKey, Message>();
     if (removed.has(group.self)) {
-      lifecycle.removed();
+      lifecycle.stopAsRemoved();
       return;
     }
     for (const [id, key] of members.connected) {

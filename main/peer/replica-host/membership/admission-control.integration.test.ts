@@ -85,7 +85,7 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
   now.isCatchingUp = false;
   expect(control.takeImpostors(60_000)).toEqual([]);
   // A member delivers the admission record.
-  control.roster.applyCommitted({ ...letsIn(honest.admission, 1), seq: 2 });
+  control.roster.applyFinal({ ...letsIn(honest.admission, 1), seq: 2 });
   expect(control.takeImpostors(70_000)).toEqual([late.admission.who]);
   expect(control.takeImpostors(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
@@ -140,9 +140,9 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   expect(control.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
-  control.roster.applyCommitted({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
+  control.roster.applyFinal({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
-  control.roster.applyCommitted({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  control.roster.applyFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isBelieved(ticket)).toBe(false);
 });
 

@@ -195,7 +195,7 @@ export class AdmissionControl {
   }
 
   /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
-  onCommitted({ body }: Message): void {
+  onFinal({ body }: Message): void {
     const payload = isAdmission(body) ? payloadOf(body) : null;
     if (payload?.kind === 'admission') this.#commitWaiters.get(payload.who)?.();
   }
@@ -340,7 +340,7 @@ export class AdmissionControl {
   refusalIfRemoved(key: PeerKey): Refusal | null {
     const removal = this.#roster.removed.get(key);
     if (removal === undefined) return null;
-    const isFinal = this.#roster.isFinallyRemoved(key);
+    const isFinal = this.#roster.isRemovalFinal(key);
     const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
     return {
       ...REFUSALS.removed,

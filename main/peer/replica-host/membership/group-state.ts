@@ -258,7 +258,7 @@ export class GroupState {
     if (!saved.ok) log.warn('invite-not-kept', { why: saved.error });
   }
 
-  applyCommitted({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
+  applyFinal({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
     if (seq === 1) this.#firstEntryHash = hash.slice();
   }
 

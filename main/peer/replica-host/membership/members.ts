@@ -234,22 +234,22 @@ export class Members {
   }
 
   /** Call in log order. Returns what the entry may have changed. */
-  applyCommitted(entry: Entry): 'roster' | 'profile' | null {
+  applyFinal(entry: Entry): 'roster' | 'profile' | null {
     const { admission, mutableRoster: roster } = this.#deps.group;
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
       return this.#profile.trackVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
     }
     if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
-    if (roster !== undefined && this.#topics.applyCommitted(entry, roster)) return 'profile';
-    this.push.applyCommitted(entry);
+    if (roster !== undefined && this.#topics.applyFinal(entry, roster)) return 'profile';
+    this.push.applyFinal(entry);
     this.aliases.apply(entry);
-    if (roster !== undefined) this.blobs.applyCommitted(entry, roster);
-    const isMail = roster !== undefined && this.mail.applyCommitted(entry, roster);
-    if (this.#deps.group.learners.applyCommitted(entry)) return 'profile';
-    const isRenamed = this.#profile.applyCommitted(entry);
-    if (roster?.applyCommitted(entry) === true) {
-      admission?.onCommitted(entry);
+    if (roster !== undefined) this.blobs.applyFinal(entry, roster);
+    const isMail = roster !== undefined && this.mail.applyFinal(entry, roster);
+    if (this.#deps.group.learners.applyFinal(entry)) return 'profile';
+    const isRenamed = this.#profile.applyFinal(entry);
+    if (roster?.applyFinal(entry) === true) {
+      admission?.onFinal(entry);
       return 'roster';
     }
     return isRenamed || isMail ? 'profile' : null;

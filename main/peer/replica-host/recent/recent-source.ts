@@ -34,7 +34,7 @@ export class RecentSource {
   }
 
   /** Call with every newly committed message, and with the control records replayed at startup. */
-  applyCommitted(entry: Entry): void {
+  applyFinal(entry: Entry): void {
     const { body, seq } = entry;
     const key = contextSlotOf(entry, 'catch-up');
     if (key === null) return;
@@ -78,7 +78,7 @@ export class RecentSource {
     const payload = payloadOf(body);
     if (payload.kind === 'admission')
       return roster?.admittedDevices.get(payload.who)?.voucher?.id !== id;
-    if (payload.kind === 'retirement') return roster?.isFinallyRetired(payload.who) !== true;
+    if (payload.kind === 'retirement') return roster?.isRetirementFinal(payload.who) !== true;
     return payload.kind === 'removal' && roster?.removed.get(payload.who)?.id !== id;
   }
 }

@@ -12,7 +12,7 @@ export interface LifecycleHandlers {
   /** A fatal error was emitted: the peer must close. */
   readonly close: () => void;
   /** An admin has removed this peer. */
-  readonly removed: () => void;
+  readonly stopAsRemoved: () => void;
 }
 
 export class Lifecycle {
@@ -97,7 +97,7 @@ export class Lifecycle {
     this.#handlers.close();
   }
 
-  removed(): void {
-    this.#handlers.removed();
+  stopAsRemoved(): void {
+    this.#handlers.stopAsRemoved();
   }
 }

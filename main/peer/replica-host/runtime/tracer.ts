@@ -168,7 +168,7 @@ function labelOf(body: Uint8Array): string {
     case 'topic':
     case 'topic-assignment':
     case 'unknown':
-    case 'void':
+    case 'opaque':
       return '…';
   }
 }
