@@ -329,3 +329,13 @@ test.each([
   const needs = new Needs(state, machine.group, START);
   expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
 });
+
+test('a hidden page repairs without waiting for its turn', () => {
+  const { machine, plan, post, write } = adaWith();
+  write();
+  post();
+  machine.group = { ...machine.group, devices: [ben, ada, cleo], absent: [ben, cleo] };
+  expect(plan()).toMatchObject({ kind: 'wait' });
+  machine.pacing.isPageHidden = true;
+  expect(plan()).toMatchObject({ task: 'repair' });
+});

@@ -237,11 +237,12 @@ export class Planner {
     return this.#situation.relays.some(({ state }) => state === 'read');
   }
 
-  /** The wait before work that any device could do. */
+  /** The wait before work that any device could do. A hidden page skips the stagger, since it may be frozen before its turn. */
   get #sharedDelayMs(): number {
     const { isPoster, relays } = this.#situation;
     const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
-    return (isPoster ? staggerMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
+    const staggerMs = this.#parts.pacing.isPageHidden ? 0 : staggerMsOf(this.#parts.group);
+    return (isPoster ? staggerMs : LEADER_MS) + unreadMs;
   }
 
   #hasSpareTokens(): boolean {
