@@ -36,6 +36,17 @@ test.each([
   ['is on her phone', { mail: { ...left, deliveredTo: [annsPhone] } }, 'Sent'],
   ['is ordered with only her phone connected', { group: { peers: [peer(4)] } }, 'Sending…'],
   ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Delivered'],
+  ['is not tracked yet', { deliveries: [] }, 'Sending…'],
+  [
+    'her laptop wrote, on her phone',
+    { deliveries: [], group: { id: 4, key: annsPhone, person: ann } },
+    null,
+  ],
+  [
+    'either of her devices may have written',
+    { deliveries: [], row: FINAL, group: { mailbox: { ...mailbox, unposted: 1 } } },
+    null,
+  ],
   ['has a receipt', { mail: received }, 'Delivered'],
   ['is older than a delivered one', { mail: received, row: { id: 'm4' } }, 'Delivered'],
   ['is older than all that is known', { mail: left, row: { id: 'm4' } }, null],

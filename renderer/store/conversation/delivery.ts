@@ -69,15 +69,20 @@ function wasBroadcast({ unsent }: Facts, status: PeerStatus, { id, state }: Mess
   if (state === 'pending' || unsent.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
   // The message is not in `unsent`, so some peer was connected. If the user has only this device, that peer was another person's.
-  const devices = status.members.filter((one) => isCurrentMember(one) && isSelf(status, one.key));
-  return state === 'provisional' && !usesMailbox(status) && devices.length === 1;
+  return state === 'provisional' && !usesMailbox(status) && isOnlyDevice(status);
+}
+
+function isOnlyDevice(status: PeerStatus): boolean {
+  return (
+    status.members.filter((one) => isCurrentMember(one) && isSelf(status, one.key)).length === 1
+  );
 }
 
 /** The delivery state of a message that no other person has acknowledged, and that is not known to be stored on two relays. */
 function deliveryByMail(
   { deliveries }: Facts,
   status: PeerStatus,
-  { content, id }: MessageRow,
+  { author, content, id, seq }: MessageRow,
   isLacked: boolean,
 ): Delivery | null {
   const [oldest] = deliveries;
@@ -93,10 +98,10 @@ function deliveryByMail(
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
   }
-  // Only the device that wrote a message tracks its delivery by mail.
-  if ('device' in content && content.device !== undefined && content.device !== status.key)
-    return null;
-  return isLacked || !isPosted ? SENDING : null;
+  // Only the device that wrote a message tracks its delivery by mail. A final row does not name that device.
+  const device = ('device' in content ? content.device : undefined) ?? author;
+  const isWrittenHere = seq === null ? device === status.key : isOnlyDevice(status);
+  return isWrittenHere && (isLacked || !isPosted) ? SENDING : null;
 }
 
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
