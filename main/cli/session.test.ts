@@ -24,7 +24,7 @@ class FakePeer {
   opening: Promise<void> = Promise.resolve();
   tell: (event: PeerEvent) => void = () => undefined;
   onFinal: (entries: readonly Entry[]) => void = () => undefined;
-  unacceptedCount = 0;
+  unstoredCount = 0;
   stored: readonly Entry[] = [];
   left = 0;
   /** Resolves when the peer has left. */
@@ -204,12 +204,12 @@ describe('the end of input', () => {
     const { exit } = await open();
     const lefts: number[] = [];
     input?.line('hello');
-    peer.unacceptedCount = 1;
+    peer.unstoredCount = 1;
     input?.end();
     // Anything that is not blocked finishes within one event loop turn.
     await turn();
     lefts.push(peer.left);
-    peer.unacceptedCount = 0;
+    peer.unstoredCount = 0;
     accept(1);
     await turn();
     lefts.push(peer.left);
@@ -229,11 +229,11 @@ describe('the end of input', () => {
   test.each([
     ['stored', 0, 0],
     ['not even stored', 1, 1],
-  ])('times out on a message that is %s', async (_what, unacceptedCount, code) => {
+  ])('times out on a message that is %s', async (_what, unstoredCount, code) => {
     const { exit } = await open();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     accept(1);
-    peer.unacceptedCount = unacceptedCount;
+    peer.unstoredCount = unstoredCount;
     input?.end();
     await vi.advanceTimersByTimeAsync(9_999);
     // Progress resets the timeout.
@@ -249,16 +249,16 @@ describe('the end of input', () => {
 describe('input', () => {
   test('pauses while too many sends are not yet persisted', async () => {
     await open();
-    peer.unacceptedCount = 8_191;
+    peer.unstoredCount = 8_191;
     input?.line('a');
     expect(flow).toEqual([]);
-    peer.unacceptedCount = 8_192;
+    peer.unstoredCount = 8_192;
     input?.line('b');
     input?.line('c');
-    peer.unacceptedCount = 4_097;
+    peer.unstoredCount = 4_097;
     accept(1);
     expect(flow).toEqual(['pause']);
-    peer.unacceptedCount = 4_096;
+    peer.unstoredCount = 4_096;
     accept(2);
     expect(flow).toEqual(['pause', 'resume']);
   });

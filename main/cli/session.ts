@@ -25,7 +25,7 @@ const FLUSH_MS_MIN = 200;
 /** How long the output's reader may stall on a streamed `history` event before the peer leaves anyway. */
 const HISTORY_STALL_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
-const UNACCEPTED_MAX = 8_192;
+const UNSTORED_MAX = 8_192;
 /** Entries per disk read when a slow reader catches up. */
 const REFILL_ENTRIES = 500;
 
@@ -242,8 +242,8 @@ export class HeadlessSession {
   }
 
   /** Number of sends that are not persisted yet. */
-  get #unacceptedCount(): number {
-    return this.#peer?.unacceptedCount ?? 0;
+  get #unstoredCount(): number {
+    return this.#peer?.unstoredCount ?? 0;
   }
 
   #readInput(input: LineInput): void {
@@ -252,7 +252,7 @@ export class HeadlessSession {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const behind = this.#interface?.idle?.() ?? null;
-        const isFree = !this.#output.overfull && this.#unacceptedCount < UNACCEPTED_MAX;
+        const isFree = !this.#output.overfull && this.#unstoredCount < UNSTORED_MAX;
         if (isFree && behind === null) return;
         this.#inputPaused = true;
         input.pause();
@@ -267,7 +267,7 @@ export class HeadlessSession {
   }
 
   #maybeResumeInput(): void {
-    if (!this.#inputPaused || this.#unacceptedCount > UNACCEPTED_MAX / 2) return;
+    if (!this.#inputPaused || this.#unstoredCount > UNSTORED_MAX / 2) return;
     if (this.#output.overfull) {
       void this.#resumeWithRoom();
       return;
@@ -290,7 +290,7 @@ export class HeadlessSession {
     await this.#interface?.idle?.();
     await this.#ownShown();
     await this.#peer?.mailbox.finishUploads();
-    if (this.#unacceptedCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
+    if (this.#unstoredCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
 
@@ -300,7 +300,7 @@ export class HeadlessSession {
       let timer: NodeJS.Timeout | undefined;
       const check = (): void => {
         clearTimeout(timer);
-        const stored = this.#unacceptedCount === 0 && this.#ownPending.size === 0;
+        const stored = this.#unstoredCount === 0 && this.#ownPending.size === 0;
         if (stored && this.#shown >= this.#final) resolve();
         else timer = setTimeout(resolve, OWN_FINAL_MS);
       };

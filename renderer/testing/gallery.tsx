@@ -8,7 +8,11 @@ import '../styles/tokens.css';
 import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { must } from '../../shared/assert.ts';
-import { type LanguageChoice, setAppLanguage, speakOfDevices } from '../../shared/i18n/texts.ts';
+import {
+  type LanguageChoice,
+  setAppLanguage,
+  enableDeviceWording,
+} from '../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
 import { App } from '../app.tsx';
@@ -45,7 +49,7 @@ if (scene === null) {
   const theme = (query.get('theme') ?? 'system') as Theme;
   const language = (query.get('language') ?? 'system') as LanguageChoice;
   const isBrowser = query.get('host') === 'browser';
-  if (isBrowser) speakOfDevices();
+  if (isBrowser) enableDeviceWording();
   // Scenes include text that the main process would have localised.
   setAppLanguage(language, navigator.language);
   const { clicks, dialog, ...answers } = sceneOf(scene);

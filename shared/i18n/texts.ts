@@ -47,8 +47,8 @@ export function setAppLanguage(choice: LanguageChoice, system: string, region = 
   setRegion(region);
 }
 
-/** From now on the texts say “this device” for “this computer”. A browser's page and worker call it first. */
-export function speakOfDevices(): void {
+/** Replaces “this computer” with “this device”. A browser's page and worker call it before they read any text. */
+export function enableDeviceWording(): void {
   catalogues = {
     en: reworded(TEXTS.en, DEVICE_WORDING.en),
     de: reworded(TEXTS.de, DEVICE_WORDING.de),

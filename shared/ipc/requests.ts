@@ -615,7 +615,7 @@ export type Handlers<Table extends Partial<Requests>> = {
 /** A request's arguments without `group`, as that group's handler gets them. */
 export type GroupArgs<Name extends RequestName> = Omit<Args<Name>, 'group'>;
 
-type HandlersInGroup<Table> = {
+export type HandlersInGroup<Table> = {
   readonly [Name in keyof Table & RequestName]: (
     args: GroupArgs<Name>,
   ) => Answer<Name> | Promise<Answer<Name>>;

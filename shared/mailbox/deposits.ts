@@ -59,7 +59,7 @@ export class Deposits {
    * Notes that records were posted for some devices, without a relay that is known to hold them: for example, in envelopes that this
    * peer can't open.
    */
-  assume(contents: LetterContents): void {
+  assumePosted(contents: LetterContents): void {
     this.#add({ ...contents, relay: null, event: '', createdAt: 0 });
   }
 
@@ -123,7 +123,7 @@ export class Deposits {
     this.#state.deposits = all.filter(
       (one) => isOnRelay(one, wall) && (one.isWelcome || hasRecords(one)),
     );
-    for (const one of all) if (!isOnRelay(one, wall) && hasRecords(one)) this.assume(one);
+    for (const one of all) if (!isOnRelay(one, wall) && hasRecords(one)) this.assumePosted(one);
   }
 
   /**

@@ -162,7 +162,12 @@ export class MailMachine {
     } else {
       // The records in this device's own welcome are assumed to be posted for all other devices.
       const to = this.group.devices.map(({ member }) => recipientOf(member.key));
-      this.#deposits.assume({ ...contents, to, isWelcome: false, runs: [[1, receipt.commit]] });
+      this.#deposits.assumePosted({
+        ...contents,
+        to,
+        isWelcome: false,
+        runs: [[1, receipt.commit]],
+      });
     }
     if (!isOwn) this.deliveries.postedBy(sender.key, new Set(contents.ids));
     return isNewest;

@@ -111,7 +111,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       mailbox.afterTurn(ready);
       push.afterTurn(ready);
     },
-    accepted: (message) => outbox.onAccepted(message),
+    accepted: (message) => outbox.onStored(message),
     dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({

@@ -143,8 +143,8 @@ export class Peer {
   }
 
   /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
-  get unacceptedCount(): number {
-    return this.#components.outbox.unacceptedCount;
+  get unstoredCount(): number {
+    return this.#components.outbox.unstoredCount;
   }
 
   /** The roster's verdicts on the committed records from `seq` on. */

@@ -168,7 +168,7 @@ export class ReadyDispatcher {
     const { additions, detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'accepted':
-        outbox.onAccepted(event.message);
+        outbox.onStored(event.message);
         this.#applyPending(event.message, 'live');
         return;
       case 'provisional':

@@ -13,7 +13,7 @@ import { MESSAGE } from './log-row.ts';
 
 type PendingSpan = [...message: MessageSpan, ord: number, crc: number];
 
-/** Runs inside the transactions of `LogDatabase`. It must not be used after one has failed. */
+/** Runs inside the transactions of `LogDatabase`. Discard it after a failed one: its in-memory index is not rolled back. */
 export class PendingTable {
   readonly #ordById = new Map<string, number>();
   readonly #insert: PackedInsert<PendingSpan>;

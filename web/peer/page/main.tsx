@@ -5,7 +5,7 @@
 import { createRoot } from 'react-dom/client';
 import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
-import { setAppLanguage, speakOfDevices } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
 import { BetterPlaceScreen } from './better-place-screen.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
@@ -63,7 +63,7 @@ function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat
 // In an unsupported browser, old-browser.ts shows its message instead.
 if (launch.kind !== 'unsupported') {
   watchInstallPrompt();
-  speakOfDevices();
+  enableDeviceWording();
   setAppLanguage('system', navigator.language);
   stopCaretWhenIdle(document.documentElement);
 }

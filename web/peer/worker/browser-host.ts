@@ -23,7 +23,7 @@ import { withTimeout } from '../../../main/peer/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
-import { setAppLanguage, speakOfDevices, t } from '../../../shared/i18n/texts.ts';
+import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
@@ -106,7 +106,7 @@ export class BrowserHost {
     storage.tree.onUnsaved = () =>
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
     this.#push = new PushSubscriptions(store, post, facts.forwarder !== null);
-    speakOfDevices();
+    enableDeviceWording();
     const applyLanguage = (): void => setAppLanguage(store.settings().language, facts.language);
     applyLanguage();
     const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);

@@ -11,7 +11,7 @@ const pushStatuses = v.array(
   v.union([v.pipe(v.number(), v.integer()), v.picklist(['forbidden', 'unreachable'])]),
 );
 
-/** All groups must share one, since it keeps the `keepalive` budget. */
+/** Share one transport across all groups: it tracks the browser's quota for `keepalive` requests. */
 export function forwardingTransport(url: string): PushTransport {
   let keptBytes = 0;
   return async (pushes: readonly SealedPush[]): Promise<PushReply> => {

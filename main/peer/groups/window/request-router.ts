@@ -7,6 +7,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import {
   type Handlers,
+  type HandlersInGroup,
   checkArgs,
   COMPOSER_REQUESTS,
   DEVICE_REQUESTS,
@@ -72,35 +73,39 @@ export interface RequestHandlers {
   readonly system: Handlers<typeof SYSTEM_REQUESTS>;
 }
 
-/** Finds a request's handler in `Owner`, and calls it. */
-type Route<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
+type Answerer<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
 
-/** Each request table with the route to the object that has a method for each of its requests. */
-const ROUTES: readonly (readonly [table: object, Route<RequestHandlers>])[] = [
-  [WINDOW_REQUESTS, to((handlers) => handlers.windowSession)],
-  [START_SCREEN_REQUESTS, to((handlers) => handlers.windowSession.startScreen)],
-  [NEARBY_REQUESTS, to((handlers) => handlers.windowSession.nearby)],
-  [COMPOSER_REQUESTS, to((handlers) => handlers.windowSession.composer)],
-  [DEVICE_REQUESTS, to((handlers) => handlers.user.devices)],
-  [DIRECT_REQUESTS, to((handlers) => handlers.user.direct)],
-  [RECOVERY_REQUESTS, to((handlers) => handlers.user.recovery)],
-  [LISTING_REQUESTS, to((handlers) => handlers.windowSession.listings)],
-  [SYSTEM_REQUESTS, to((handlers) => handlers.system)],
-  [GROUP_REQUESTS, inGroup(to((group) => group))],
-  [REACHABILITY_REQUESTS, inGroup(to((group) => group.reachability))],
-  [TURNED_AWAY_REQUESTS, inGroup(to((group) => group.turnedAway))],
-  [READ_STATE_REQUESTS, inGroup(to((group) => group.readState))],
-  [MARK_REQUESTS, inGroup(to((group) => group.marks))],
-  [MAILBOX_REQUESTS, inGroup(to((group) => group.mailbox))],
-  [INVITE_REQUESTS, inOpenGroup(to((open) => open.invites))],
-  [SAFETY_NUMBER_REQUESTS, inOpenGroup(to((open) => open.verification))],
-  [QUERY_REQUESTS, inOpenGroup(to((open) => open.queries))],
-  [FILE_REQUESTS, inOpenGroup(to((open) => open.files))],
-  [MESSAGE_REQUESTS, inPeer(to((peer) => peer.messages))],
-  [LIST_REQUESTS, inPeer(to((peer) => peer.lists))],
-  [TOPIC_REQUESTS, inPeer(to((peer) => peer.topics))],
-  [GROUP_INFO_REQUESTS, inPeer(to((peer) => peer.info))],
-  [MEMBERSHIP_REQUESTS, inPeer(to((peer) => peer.membership))],
+interface Route<Table = object> {
+  readonly table: Table;
+  readonly answer: Answerer<RequestHandlers>;
+}
+
+/** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
+const ROUTES: readonly Route[] = [
+  inApp(WINDOW_REQUESTS, (handlers) => handlers.windowSession),
+  inApp(START_SCREEN_REQUESTS, (handlers) => handlers.windowSession.startScreen),
+  inApp(NEARBY_REQUESTS, (handlers) => handlers.windowSession.nearby),
+  inApp(COMPOSER_REQUESTS, (handlers) => handlers.windowSession.composer),
+  inApp(DEVICE_REQUESTS, (handlers) => handlers.user.devices),
+  inApp(DIRECT_REQUESTS, (handlers) => handlers.user.direct),
+  inApp(RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
+  inApp(LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
+  inApp(SYSTEM_REQUESTS, (handlers) => handlers.system),
+  inGroup(GROUP_REQUESTS, (group) => group),
+  inGroup(REACHABILITY_REQUESTS, (group) => group.reachability),
+  inGroup(TURNED_AWAY_REQUESTS, (group) => group.turnedAway),
+  inGroup(READ_STATE_REQUESTS, (group) => group.readState),
+  inGroup(MARK_REQUESTS, (group) => group.marks),
+  inGroup(MAILBOX_REQUESTS, (group) => group.mailbox),
+  inOpenGroup(INVITE_REQUESTS, (open) => open.invites),
+  inOpenGroup(SAFETY_NUMBER_REQUESTS, (open) => open.verification),
+  inOpenGroup(QUERY_REQUESTS, (open) => open.queries),
+  inOpenGroup(FILE_REQUESTS, (open) => open.files),
+  inPeer(MESSAGE_REQUESTS, (peer) => peer.messages),
+  inPeer(LIST_REQUESTS, (peer) => peer.lists),
+  inPeer(TOPIC_REQUESTS, (peer) => peer.topics),
+  inPeer(GROUP_INFO_REQUESTS, (peer) => peer.info),
+  inPeer(MEMBERSHIP_REQUESTS, (peer) => peer.membership),
 ];
 
 /** Rejects with a text for the user if the arguments are invalid or the handler throws. */
@@ -115,9 +120,8 @@ export async function answerRequest(
     throw new Error(t.errors.internal);
   }
   try {
-    const found = ROUTES.find(([table]) => Object.hasOwn(table, name));
-    const [, route] = must(found, 'every request has a route');
-    return await route(handlers, name, checked.value);
+    const route = ROUTES.find(({ table }) => Object.hasOwn(table, name));
+    return await must(route, 'every request has a route').answer(handlers, name, checked.value);
   } catch (error) {
     log.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
     throw new Error(t.errors.internal, { cause: error });
@@ -125,27 +129,49 @@ export async function answerRequest(
 }
 
 /** Calls the method that is named like the request. */
-function to<Owner>(handlerOf: (owner: Owner) => object): Route<Owner> {
-  return (owner, name, args) =>
-    (handlerOf(owner) as Record<RequestName, (args: object) => unknown>)[name](args);
+function call(handler: object, name: RequestName, args: object): unknown {
+  return (handler as Record<RequestName, (args: object) => unknown>)[name](args);
 }
 
-function inGroup(route: Route<GroupRequestHandlers>): Route<RequestHandlers> {
+function inApp<Table extends Partial<typeof REQUESTS>>(
+  table: Table,
+  handlerOf: (handlers: RequestHandlers) => NoInfer<Handlers<Table>>,
+): Route<Table> {
+  return { table, answer: (handlers, name, args) => call(handlerOf(handlers), name, args) };
+}
+
+type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
+
+function inGroup<Table>(
+  table: Table,
+  handlerOf: HandlerOf<GroupRequestHandlers, Table>,
+): Route<Table> {
+  return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
+}
+
+function inOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
+  return { table, answer: withOpenGroup((open, name, args) => call(handlerOf(open), name, args)) };
+}
+
+function inPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
+  const answer = withOpenGroup((open, name, args) =>
+    open.run((peer) => call(handlerOf(peer), name, args) as never),
+  );
+  return { table, answer };
+}
+
+function withGroup(answer: Answerer<GroupRequestHandlers>): Answerer<RequestHandlers> {
   return ({ groups }, name, args) => {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const group = groups.get(ref);
     return group === null
       ? REQUESTS[name].fallback(t.errors.notInGroup)
-      : route(group, name, others);
+      : answer(group, name, others);
   };
 }
 
-function inOpenGroup(route: Route<OpenGroup>): Route<RequestHandlers> {
-  return inGroup(({ open }, name, args) =>
-    open === null ? REQUESTS[name].fallback(t.errors.notOpen) : route(open, name, args),
+function withOpenGroup(answer: Answerer<OpenGroup>): Answerer<RequestHandlers> {
+  return withGroup(({ open }, name, args) =>
+    open === null ? REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
   );
-}
-
-function inPeer(route: Route<Peer>): Route<RequestHandlers> {
-  return inOpenGroup((open, name, args) => open.run((peer) => route(peer, name, args) as never));
 }

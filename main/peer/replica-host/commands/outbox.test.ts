@@ -53,7 +53,7 @@ function open(): void {
 
 /** Reports a message as durable. */
 function store(id: string): void {
-  own.onAccepted({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
+  own.onStored({ id, author: keyOf(7), after: null, sentAt: 1, body: new Uint8Array() });
 }
 
 /** Whether a promise is resolved by the end of this turn. */
@@ -75,14 +75,14 @@ test('requests are queued until the outbox opens, then submitted in order, and l
 test('each caller gets its own correlation id back once, and no event for other messages', () => {
   open();
   add('a');
-  expect(own.unacceptedCount).toBe(1);
+  expect(own.unstoredCount).toBe(1);
   told.length = 0;
   store('of an earlier process');
   store('a');
   store('a');
   own.reject('a', closing);
   expect(told).toEqual([`accepted a of ${keyOf(7)}, null, for a`]);
-  expect(own.unacceptedCount).toBe(0);
+  expect(own.unstoredCount).toBe(0);
 });
 
 describe('a caller that awaits the outcome', () => {
@@ -128,7 +128,7 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
   joiner.open(write);
   joiner.flush();
   expect(told).toEqual(['refused NOT_READY for b']);
-  expect([own.unacceptedCount, joiner.unacceptedCount]).toEqual([1, 0]);
+  expect([own.unstoredCount, joiner.unstoredCount]).toEqual([1, 0]);
 });
 
 test.each([

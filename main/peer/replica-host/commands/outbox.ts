@@ -51,7 +51,7 @@ export class Outbox {
   }
 
   /** Requests that are not durable yet. */
-  get unacceptedCount(): number {
+  get unstoredCount(): number {
     return this.#submitted.size + this.#queue.length;
   }
 
@@ -127,7 +127,7 @@ export class Outbox {
   }
 
   /** Called when a submitted message is durable. */
-  onAccepted(message: Message): void {
+  onStored(message: Message): void {
     const { id } = message;
     const request = this.#submitted.get(id);
     if (request === undefined) return;
@@ -140,14 +140,14 @@ export class Outbox {
 
   /** Resolves once every request is durable or rejected. */
   async drained(): Promise<void> {
-    if (this.unacceptedCount === 0) return;
+    if (this.unstoredCount === 0) return;
     await new Promise<void>((resolve) => {
       this.#onDrained.push(resolve);
     });
   }
 
   #notifyIfDrained(): void {
-    if (this.unacceptedCount > 0) return;
+    if (this.unstoredCount > 0) return;
     for (const resolve of this.#onDrained.splice(0)) resolve();
   }
 

@@ -72,7 +72,7 @@ export class OwnAdditions {
       : this.#deleteAcrossDevices(otherDevices, message, correlationId);
   }
 
-  /** The user's other devices may have written the message or its additions, and may never be online again. */
+  /** Also deletes what the user's other devices wrote, since they may never come online to do it. */
   async #deleteAcrossDevices(
     otherDevices: readonly PeerKey[],
     message: MessageId,
