@@ -31,6 +31,7 @@ import {
   missingLibraries,
   missingDesktop,
   missingWebKit,
+  missingWine,
 } from './set-up/system-libraries.mjs';
 import { installWorkerd, workerdIsMissing } from './set-up/workerd.mjs';
 
@@ -47,6 +48,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [sleep] the packages that tests need to simulate system sleep, if they can be installed
  * @property {boolean} [internet] the packages that tests need to simulate the internet, if they can be installed
  * @property {boolean} [webKit] WebKit for the tests of the phone's page, where it can be installed
+ * @property {boolean} [wine] Wine for the test of a peer on Windows, where it can be installed
  * @property {boolean} [workerd] Cloudflare's runtime for the test of the forwarder, where it has a build
  * @property {boolean} [systemNode] make dist/main/cli.js run in a single process on the system's Node, however old that is
  * @property {boolean} [optimised] require an optimised SQLite addon rather than the quick, unoptimised build
@@ -89,6 +91,7 @@ async function isReady(wanted) {
   if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
   if (wanted.internet && canInstallPackages() && missingInternet().length > 0) return false;
   if (wanted.webKit && canInstallPackages() && missingWebKit().length > 0) return false;
+  if (wanted.wine && canInstallPackages() && missingWine().length > 0) return false;
   if (wanted.workerd && workerdIsMissing()) return false;
   return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
 }
@@ -141,6 +144,9 @@ async function installForWindows(wanted, takesStandIn) {
   }
   if (wanted.webKit && canInstallPackages()) {
     await installSystemPackages('test the page in WebKit', missingWebKit());
+  }
+  if (wanted.wine && canInstallPackages()) {
+    await installSystemPackages('test a peer on Windows', missingWine());
   }
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) {
     throw new Complaint(

@@ -14,7 +14,12 @@ runScript(async () => {
   const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
   const suite = values.long ? 'long' : 'short';
   const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
-  const ofLongSuite = { internet: values.long, webKit: values.long, workerd: values.long };
+  const ofLongSuite = {
+    internet: values.long,
+    webKit: values.long,
+    wine: values.long,
+    workerd: values.long,
+  };
   await setUp({ ...wanted, ...ofLongSuite, meanwhile: () => buildIfStale(targets) });
   const lines = [];
   /** @type {string[]} */

@@ -16,7 +16,8 @@ runScript(async () => {
   const displayServer = windows && !hasDisplay();
   const ofLongSuite = { internet: suite !== 'short', webKit: windows && suite !== 'short' };
   const workerd = name === 'integration' && suite !== 'short';
-  await setUp({ electron: windows, displayServer, sleep: windows, workerd, ...ofLongSuite });
+  const wine = name === 'processes' && suite !== 'short';
+  await setUp({ electron: windows, displayServer, sleep: windows, wine, workerd, ...ofLongSuite });
   if (!Object.hasOwn(tiers, name)) {
     throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }

@@ -1,7 +1,4 @@
-/**
- * Runs a Windows build of Node under Wine. Set-up does not install Wine; its tests run only where it is present. Node
- * and the Wine prefix are created once, in the user's cache.
- */
+/** Runs a Windows build of Node under Wine. Node and the Wine prefix are created once, in the user's cache. */
 import { execFileSync } from 'node:child_process';
 import {
   closeSync,

@@ -100,6 +100,12 @@ export function missingWebKit() {
   return names;
 }
 
+/** What the long tests need to run a peer as a Windows program. @returns {readonly (readonly string[])[]} */
+export function missingWine() {
+  const isPossible = process.platform === 'linux' && process.arch === 'x64';
+  return isPossible && !findInPath('wine') ? [['wine'], ['wine64']] : [];
+}
+
 /** What compiling the SQLite addon needs. @returns {readonly (readonly string[])[]} */
 export function missingCompiler() {
   if (process.platform !== 'linux') return [];
