@@ -1,7 +1,13 @@
 /** Mentions and the disambiguation of display names. */
 import { expect, test } from 'vitest';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
-import { displayNamesOf, mentionCandidates, mentionsIn, windowNamesOf } from './names.ts';
+import {
+  displayNamesOf,
+  mentionCandidates,
+  mentionsIn,
+  seniorNamesakeOf,
+  windowNamesOf,
+} from './names.ts';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
   return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };
@@ -200,4 +206,11 @@ test.each([
     ...one,
   }));
   expect([...windowNamesOf(bens).values()]).toEqual(names);
+});
+
+test('only the later of exactly two namesakes can replace the other', () => {
+  const bens = [0, 1, 2].map((i) => ({ id: APP_FOUNDER_ID - i, key: `k${i}`, name: 'Ben' }));
+  const seniors = (all) => all.map((one) => seniorNamesakeOf(all, one));
+  expect(seniors(bens.slice(0, 2))).toEqual([null, bens[0]]);
+  expect(seniors(bens)).toEqual([null, null, null]);
 });

@@ -146,16 +146,20 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   return made;
 }
 
-/** The current member because of whom `who` has a number after their name; null if there is none. */
+/** The member whose removal would give `who` their plain name. Null also among three namesakes, where it may be the wrong person. */
 export function seniorNamesakeOf(
   members: readonly MemberDevice[],
   who: MemberDevice,
 ): MemberDevice | null {
-  const [names, skeleton] = [windowNamesOf(members), skeletonOf(plainName(who))];
-  const holder = personsOf(members).find(
-    ({ key }) => skeletonOf(names.get(key) ?? '') === skeleton,
+  const name = plainName(who);
+  const [namesake = null, ...others] = personsOf(members).filter(
+    (one) =>
+      one.key !== who.key &&
+      one.removed !== true &&
+      skeletonOf(plainName(one)) === skeletonOf(name),
   );
-  return holder !== undefined && holder.key !== who.key && isCurrentMember(holder) ? holder : null;
+  if (namesake === null || others.length > 0 || !isCurrentMember(namesake)) return null;
+  return windowNamesOf(members).get(who.key) === name ? null : namesake;
 }
 
 /** All possible mentions, as typed after the `@`: without bidi control characters. */

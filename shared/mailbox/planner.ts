@@ -195,7 +195,13 @@ export class Planner {
       day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
     const selection =
       hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
-    const isReady = this.#isReady('repair', selection !== null, this.#sharedDelayMs);
+    // A hidden page may be frozen before its turn comes. At worst, two devices post the same repair.
+    const isLastChance = this.#parts.pacing.isPageHidden && this.#situation.isPoster;
+    const isReady = this.#isReady(
+      'repair',
+      selection !== null,
+      isLastChance ? 0 : this.#sharedDelayMs,
+    );
     if (selection === null || !isReady || !this.#hasSpareTokens()) return null;
     return { kind: 'records', task: 'repair', selection, relays: group.relays };
   }
@@ -237,12 +243,11 @@ export class Planner {
     return this.#situation.relays.some(({ state }) => state === 'read');
   }
 
-  /** The wait before work that any device could do. A hidden page skips the stagger, since it may be frozen before its turn. */
+  /** The wait before work that any device could do. */
   get #sharedDelayMs(): number {
     const { isPoster, relays } = this.#situation;
     const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
-    const staggerMs = this.#parts.pacing.isPageHidden ? 0 : staggerMsOf(this.#parts.group);
-    return (isPoster ? staggerMs : LEADER_MS) + unreadMs;
+    return (isPoster ? staggerMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
   }
 
   #hasSpareTokens(): boolean {

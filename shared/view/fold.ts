@@ -19,7 +19,7 @@ import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 
-/** The fold's accumulator. It is stored in `view.db` as JSON, so its keys are part of that file's format. */
+/** The fold's accumulator. It is stored in `view.db` as JSON, so a renamed key must be mapped in `stateAsStored`. */
 export interface ViewState {
   /** Seq of the last folded entry. */
   readonly seq: Seq;

@@ -311,7 +311,7 @@ export class Projector {
         return { hits, isComplete: isComplete && view === this.#onDisk };
       }
       default:
-        return assertNever(query, 'question');
+        return assertNever(query, 'query');
     }
   }
 

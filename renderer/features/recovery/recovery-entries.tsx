@@ -5,7 +5,7 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { isAdmin } from '../../store/selectors.ts';
+import { isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
@@ -30,15 +30,20 @@ export function RecoveryDialog(props: {
   return <Shown onClose={props.onClose} />;
 }
 
-function isOffered(
-  { app: { devices, groups, recovery }, status }: ChatState,
-  isTouch: boolean,
-): boolean {
+function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
+  const { devices, groups, recovery } = app;
   if (recovery?.file !== null || recovery.isOfferDismissed || recovery.coverable.length === 0)
     return false;
   const isOnlyDevice = (devices?.list.length ?? 1) === 1;
-  const afterMs = isTouch && isAdmin(status) ? PHONE_ADMIN_AFTER_MS : OFFER_AFTER_MS;
-  return isOnlyDevice && groups.some(({ joinedAt }) => Date.now() - joinedAt >= afterMs);
+  const administered = isTouch && isAdmin(status) ? selectedGroup(app) : null;
+  return (
+    isOnlyDevice &&
+    groups.some(
+      (group) =>
+        Date.now() - group.joinedAt >=
+        (group === administered ? PHONE_ADMIN_AFTER_MS : OFFER_AFTER_MS),
+    )
+  );
 }
 
 /** Offers a recovery file while the user has only this device. */
