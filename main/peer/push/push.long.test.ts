@@ -7,14 +7,7 @@ import { letPass, Person, quit } from '../mailbox/scenarios/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../assembly/peer.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';
-import {
-  finalAt,
-  linkOf,
-  SILENT,
-  startPeer,
-  until,
-  valueOf,
-} from '../replica-host/testing/peers.ts';
+import { finalAt, SILENT, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 
 async function startGroup(presence?: PeerOptions['presence']) {
@@ -56,6 +49,7 @@ async function startGroup(presence?: PeerOptions['presence']) {
   };
   return {
     ada,
+    invite,
     join,
     knows,
     joinPhone,
@@ -154,14 +148,15 @@ test('a phone stays silent if its person has read the message on another device,
 });
 
 test('a computer that catches up pushes once, and not what a phone has or another computer has rung for', async () => {
-  const { ada, joinPhone, person, restart, service, subscribe } = await startGroup();
+  const { ada, invite, joinPhone, person, restart, service, subscribe } = await startGroup();
   const [ben, lena, mia] = [person(1, 'Ben'), person(11, 'Lena'), person(12, 'Mia')];
-  const computer = await ben.start({ invite: await linkOf(ada) });
+  const computer = await ben.start({ invite });
   const writer = await lena.start({ invite, learner: true });
   const reader = await subscribe(await mia.start({ invite, learner: true }));
   const sleeper = await joinPhone(13);
   const peers = [ada, computer, writer, reader.peer, sleeper.peer];
   await until(async () => {
+    await ada.mailbox.flush();
     for (const { peer } of [reader, sleeper])
       expect(subscriptionAt(ben.data, peer.status().key)).not.toBe('');
     for (const peer of peers)
