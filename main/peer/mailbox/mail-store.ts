@@ -274,9 +274,9 @@ export class MailStore {
     this.requireReceipt('refill');
   }
 
+  /** Schedules no save, so that a group without the mailbox writes no file. A running mailbox saves after each refresh. */
   trackQuorum(hasQuorum: boolean): void {
-    if (hasQuorum === (this.#data.withoutQuorumSince === null)) return;
-    this.#update({ withoutQuorumSince: hasQuorum ? null : wallNow() });
+    this.#data.withoutQuorumSince = hasQuorum ? null : (this.#data.withoutQuorumSince ?? wallNow());
   }
 
   keepForkEvidence(evidence: Uint8Array): void {
