@@ -109,9 +109,9 @@ export class BlobStore {
     return store;
   }
 
-  /** Resolves when all scans, writes and removals in progress have finished. */
-  async idle(): Promise<void> {
-    await Promise.all(this.#queues.values());
+  /** Resolves when the scans, writes and removals in progress have finished: those of one blob, or of all. */
+  async idle(digest?: string): Promise<void> {
+    await (digest === undefined ? Promise.all(this.#queues.values()) : this.#queues.get(digest));
   }
 
   async #findWhole(digest: string, sizes: readonly number[]): Promise<void> {

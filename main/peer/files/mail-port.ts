@@ -18,7 +18,7 @@ export interface FileMailer {
 
 /** The parts of file sharing that the mailbox may use. */
 export interface LocalFiles {
-  readonly blobs: Pick<BlobStore, 'holding' | 'manifestOf' | 'put' | 'readChunk'>;
+  readonly blobs: Pick<BlobStore, 'holding' | 'idle' | 'manifestOf' | 'put' | 'readChunk'>;
   readonly downloads: Pick<DownloadQueue, 'begin'>;
   readonly exchange: Pick<FileExchange, 'isWanted' | 'sourcesOf' | 'wanted'>;
   readonly holders: Pick<HolderRegistry, 'markDelivered' | 'of'>;

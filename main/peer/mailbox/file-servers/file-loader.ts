@@ -105,6 +105,8 @@ export class FileLoader {
   }
 
   async #load(digest: string): Promise<boolean> {
+    // After a restart, a partial blob counts as absent until it has been scanned.
+    await this.#deps.files.blobs.idle(digest);
     let outcome: Outcome = 'gone';
     for (const candidate of this.#candidatesOf(digest))
       if (outcome === 'gone') outcome = await this.#loadFrom(candidate);

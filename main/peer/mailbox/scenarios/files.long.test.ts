@@ -1,6 +1,7 @@
 /** Files between members who are never online together. */
 import { randomBytes } from 'node:crypto';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { files } from '#platform/files';
 import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { finalAt, until, valueOf } from '../../replica-host/testing/peers.ts';
@@ -58,7 +59,17 @@ test('an interrupted upload and an interrupted download both go on where they st
   expect(peer.files.stateOf(message)?.here).toBe(2 * FILE_CHUNK_BYTES);
   await peer.leave();
   cutAfter(Infinity);
-  await expectFile(await ben.start(), message, VIDEO);
+  // A slow disk: the stored parts are still being verified when the download begins.
+  const [disk, read] = [Promise.withResolvers(), files.read];
+  const slow = vi.spyOn(files, 'read').mockImplementation(async (path) => {
+    if (path.endsWith('.fetching')) await disk.promise;
+    return read(path);
+  });
+  onTestFinished(() => slow.mockRestore());
+  peer = await ben.start();
+  await until(() => expect(peer.status().mailbox?.isTransferring).toBe(true));
+  disk.resolve();
+  await expectFile(peer, message, VIDEO);
   expect(countOf(world, 'GET') - before).toBe(6);
 });
 
