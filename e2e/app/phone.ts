@@ -109,11 +109,12 @@ export class Phone {
     const at = (...shares: number[]) =>
       shares.map((share, id) => ({ id, x: x + share * width, y: y + height / 2 }));
     // Half a second for each step: after a fast swipe, Chromium takes the next tap for the end of a fling.
-    let timestamp = Date.now() / 1_000 - 2;
+    let timestamp = Date.now() / 1_000 - 4;
     for (const [type, touchPoints] of [
       ['touchStart', at(0.8, 0.9)],
       ['touchMove', at(0.65, 0.95)],
-      ['touchMove', at(0, 0.3)],
+      // The page sees the two fingers move one after the other, in any order. One long step would hit the zoom limit in between.
+      ...[0.52, 0.39, 0.26, 0.13, 0].map((left) => ['touchMove', at(left, left + 0.3)] as const),
       ['touchEnd', []],
     ] as const)
       await this.#session.send('Input.dispatchTouchEvent', {
