@@ -246,12 +246,17 @@ test('the end of a mute does not ring for the texts within it', () => {
 test.each([
   ['is the first, and stands for the texts before it', {}, ['2 in ×1']],
   ['leaves a mention its own ring', { mentioned: [MIA] }, ['2 in ×1', '2 hello ×1']],
+  ['leaves the admitter’s answer its own ring', { author: 'ada' }, ['2 in ×1', '2 hello ×1']],
 ])('a newcomer’s ring for the admission %s', (_, part, expected) => {
   const { ada, now, pass, rings, say } = group();
   ada.admitted(MIA, now);
   say(ada, 'hello', part);
   pass(1);
-  ada.add(MIA, { kind: 'admission', id: null, text: 'in', isValid: () => true }, now);
+  ada.add(
+    MIA,
+    { kind: 'admission', id: null, author: 'ada', text: 'in', isValid: () => true },
+    now,
+  );
   pass(60);
   expect(rings).toEqual(expected);
 });

@@ -251,12 +251,15 @@ export class Ringer {
   add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
     if (alert.kind !== 'admission' || !this.#awaitingWelcome.delete(device)) return;
-    // The admission's push replaces those for the texts that have waited. Mentions follow it.
+    // The admission's push replaces those for the texts that have waited. Mentions, and the admitter's own texts, follow it.
     const waited = this.#batches.get(`${device} text`)?.alerts ?? [];
     this.#batches.delete(`${device} text`);
     const subscriber = this.#subscribers().find(({ key }) => key === device);
-    const mentions = waited.filter((one) => subscriber !== undefined && isMention(one, subscriber));
-    this.#enqueue(device, mentions, now, {});
+    const personal = waited.filter(
+      (one) =>
+        one.author === alert.author || (subscriber !== undefined && isMention(one, subscriber)),
+    );
+    this.#enqueue(device, personal, now, {});
   }
 
   /**
