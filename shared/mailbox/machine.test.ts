@@ -339,3 +339,25 @@ test('a hidden page repairs without waiting for its turn', () => {
   machine.pacing.isPageHidden = true;
   expect(plan()).toMatchObject({ task: 'repair' });
 });
+
+test.each([
+  ['13 days, twice', [13, 13], () => undefined, false],
+  ['15 days', [15], () => undefined, true],
+  ['15 days, and an old letter', [15], ({ hear }) => hear({ sentAt: START + DAY_MS }), true],
+  ['15 days, and a new letter', [15], ({ hear, now }) => hear({ sentAt: now.wall + 1 }), false],
+  [
+    '15 days, and a connection',
+    [15],
+    ({ machine, now }) => machine.heartbeat(ben.member.key, 0, now),
+    false,
+  ],
+  ['15 days, and a silent week', [15, 8], () => undefined, false],
+])('the warning of expired mail after an absence of %s', (_, absences, happens, isShown) => {
+  const device = adaWith();
+  for (const days of absences) {
+    device.now.wall += days * DAY_MS;
+    device.plan();
+  }
+  happens(device);
+  expect(device.machine.mayLackExpiredMail(device.now.wall)).toBe(isShown);
+});

@@ -36,6 +36,7 @@ import {
   correspondentOfDevice,
   type MailState,
   type Now,
+  RETENTION_MS,
   subscriptionsOf,
 } from './state.ts';
 import type { MailDelivery } from './status.ts';
@@ -97,6 +98,8 @@ export class MailMachine {
   readonly #reading = { mailedTo: 0, toldTo: 0 };
   /** The last pending record that came by mail. Until it is final, `mailedTo` follows the commit index. */
   #unnumbered: MessageId | null = null;
+  /** When this device last read a relay or heard from another device. */
+  #lastContactAt: number;
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: MailState) {
@@ -104,6 +107,16 @@ export class MailMachine {
     this.cursors = new Cursors(state);
     this.deliveries = new Deliveries(state.own);
     this.#deposits = new Deposits(state);
+    this.#lastContactAt = Math.max(
+      state.postedAt,
+      ...Object.values(state.cursors).map(({ at }) => at),
+      ...Object.values(state.members).map(({ heardAt }) => heardAt),
+    );
+  }
+
+  /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
+  mayLackExpiredMail(wall: number): boolean {
+    return this.group.absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
   }
 
   /** The relays to read and to check, replaced ones included. */
@@ -188,6 +201,7 @@ export class MailMachine {
     Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
     known.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
+    if (sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) known.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
@@ -253,6 +267,8 @@ export class MailMachine {
     const known = correspondentOf(this.#state, key, commit);
     const seen = Math.max(known.seen, commit);
     Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
+    this.#lastContactAt = wall;
+    this.#state.returnedAt = 0;
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
@@ -273,8 +289,7 @@ export class MailMachine {
   plan(situation: Situation): Planning<Decision> {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);
-    const hasRead = relays.some((one) => one.state === 'read');
-    if (hasRead && Math.abs(now.wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
+    if (relays.some((one) => one.state === 'read')) this.#detectAbsence(now);
     if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
     if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
     const { mailedTo, toldTo } = this.#reading;
@@ -283,6 +298,13 @@ export class MailMachine {
     const needs = new Needs(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner({ state, group, needs, pacing, subscriptions }, situation).decide();
+  }
+
+  #detectAbsence({ wall }: Now): void {
+    const state = this.#state;
+    if (Math.abs(wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
+    if (wall - this.#lastContactAt > RETENTION_MS) state.returnedAt = Math.max(wall, state.clock);
+    this.#lastContactAt = wall;
   }
 
   /** Push subscriptions travel only in letters, so here every other device counts as absent, even a connected one. */

@@ -143,6 +143,8 @@ export interface MailState {
   stamp: number;
   /** When this peer last posted its receipt, on its own clock. */
   postedAt: number;
+  /** The letter time at which this device returned from an absence of more than {@link RETENTION_MS}; 0 once another device has answered. */
+  returnedAt: number;
   receipt: 'none' | 'due' | 'refill';
   /** The daily budget for repairs: `bytes` were posted on `day`, which counts days since 1970. */
   refill: { readonly day: number; readonly bytes: number };
@@ -159,6 +161,7 @@ export function freshState(wall: number): MailState {
     clock: 0,
     stamp: 0,
     postedAt: wall,
+    returnedAt: 0,
     receipt: 'none',
     refill: { day: 0, bytes: 0 },
   };

@@ -66,6 +66,8 @@ export interface MailboxStatus {
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
+  /** This device was away for longer than the relays keep mail, and no member has posted or connected since its return. */
+  readonly mayLackExpiredMail?: true;
   /** A member's phone has no push forwarder, so only a computer can send the push notifications for that phone's messages. */
   readonly phonesNeedComputer?: true;
   /** While `joining`: whether the request has been read back from a relay. */

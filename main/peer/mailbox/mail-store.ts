@@ -99,6 +99,7 @@ const MACHINE = {
   clock: zero,
   stamp: zero,
   postedAt: v.optional(count, wallNow),
+  returnedAt: zero,
   receipt: v.picklist(['none', 'due', 'refill']),
   refill: v.object({ day: count, bytes: count }),
 };

@@ -424,6 +424,9 @@ export class Mailbox {
       ...blobs,
       unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
       ...(choice !== null && { fileServers: choice.servers }),
+      ...(this.#state?.machine.mayLackExpiredMail(wallNow()) === true && {
+        mayLackExpiredMail: true,
+      }),
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),

@@ -14,7 +14,9 @@ export function InvitePreviewList({
 }) {
   return (
     <ul className="invite-preview" aria-label={t.groupInfo.title}>
-      {description !== '' && <Item Icon={Info} head={t.groupInfo.description} text={description} />}
+      {description !== '' && (
+        <Item Icon={Info} head={t.mailbox.joining.welcome} text={description} />
+      )}
       {pins.map(({ author, text }, at) => (
         <Item key={at} Icon={Pin} head={sanitizeLine(author)} text={text} />
       ))}

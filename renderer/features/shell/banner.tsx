@@ -28,6 +28,7 @@ const PRIORITY = [
   'paste-link',
   'update',
   'no-connection',
+  'expired-mail',
   // Offers. An iPhone notifies only from the Home Screen.
   'iphone-icon',
   'notifications',

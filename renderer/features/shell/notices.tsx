@@ -9,6 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
+import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { Banner } from './banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
@@ -73,6 +74,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </Banner>
       )}
       <ConnectionNotice />
+      <ExpiredMailNotice />
       <LostVoteNotice />
       <ChatInvitation />
       <TurnedAwayNotice />

@@ -116,6 +116,7 @@ export const mailbox = {
         'Deine Anfrage und die Nachrichten der Gruppe warten außerdem verschlüsselt auf den Servern, die die Einladung nennt.',
     },
     joining: {
+      welcome: 'Willkommen',
       posting: 'Einen Moment.',
       next: (by: string) =>
         `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,
@@ -131,6 +132,8 @@ export const mailbox = {
         toSend: 'Deine Einladung zu Lockstep gilt nicht mehr. Schickst du mir eine neue?',
       },
     },
+    expired:
+      'Du warst über zwei Wochen weg. Was du verpasst hast, kommt, wenn ein Mitglied Lockstep öffnet.',
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',
   },
 } satisfies typeof texts;

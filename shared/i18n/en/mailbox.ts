@@ -117,6 +117,7 @@ export const mailbox = {
         'Your request and the group’s messages also wait sealed on the servers that the invitation names.',
     },
     joining: {
+      welcome: 'Welcome',
       posting: 'One moment.',
       next: (by: string) =>
         `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
@@ -132,6 +133,8 @@ export const mailbox = {
         toSend: 'Your invitation to Lockstep no longer works. Could you send me a new one?',
       },
     },
+    expired:
+      'You were away for over two weeks. Anything you missed arrives when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',
   },
 };
