@@ -22,7 +22,7 @@ import { JoinByAddress } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
-import { PageCode, SiteCode } from './phone-invite.tsx';
+import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
 import { TrustLine } from './trust-line.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
@@ -102,7 +102,7 @@ function Invitation({
     <>
       {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} />}
       {reach === 'here' && works && <PageCode link={own.link} />}
-      {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} onHere={onHere} />}
+      {reach === 'elsewhere' && own !== null && <PhoneLimit link={own.link} onHere={onHere} />}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
@@ -117,6 +117,7 @@ function Invitation({
           onCopy={markCopied}
         />
       )}
+      {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>

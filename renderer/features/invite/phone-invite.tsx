@@ -32,14 +32,22 @@ function ServedCode({ link }: { readonly link: string }) {
   return <PhoneCode url={`${page.value}#${link}`} warning={t.phones.trust} />;
 }
 
-/**
- * The QR code for phones outside the LAN, which need the static site and the mailbox. If either is missing, it says so and offers
- * alternatives.
- */
-export function SiteCode({ link, onHere }: { readonly link: string; readonly onHere: () => void }) {
+/** The QR code for phones outside the LAN, which need the static site and the mailbox. */
+export function SiteCode({ link }: { readonly link: string }) {
+  return isSiteLink(link) && isMailLink(link) && <PhoneCode url={link} />;
+}
+
+/** Says that the site or the mailbox is missing, and offers alternatives. */
+export function PhoneLimit({
+  link,
+  onHere,
+}: {
+  readonly link: string;
+  readonly onHere: () => void;
+}) {
   const [isEntering, setEntering] = useState(false);
   const hasSite = isSiteLink(link);
-  if (hasSite && isMailLink(link)) return <PhoneCode url={link} />;
+  if (hasSite && isMailLink(link)) return null;
   return (
     <div className="dialog-note phone-limit">
       <p>{hasSite ? t.phones.withoutMailbox : t.phones.withoutSite}</p>
