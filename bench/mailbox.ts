@@ -14,7 +14,7 @@ import { assert, must } from '../shared/assert.ts';
 import { encodeLetter, recipientOf } from '../shared/mailbox/letter.ts';
 import { headsOf, type Planned, selectMail } from '../shared/mailbox/plan.ts';
 import type { Message } from '../shared/protocol/types.ts';
-import { TEXT } from '../shared/record/record.ts';
+import { TEXT } from '../shared/record/record-types.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];

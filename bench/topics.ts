@@ -11,7 +11,7 @@ import { RecordWriter, type RecordRequest } from '../main/peer/record/record-wri
 import { ViewDatabase } from '../main/peer/view/view-database.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
-import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record.ts';
+import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record-types.ts';
 import { encodeTopicAssignment } from '../shared/record/topic.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { percentilesOf } from './measure.ts';

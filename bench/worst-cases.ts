@@ -18,14 +18,8 @@ import { messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
 import { GroupProfile } from '../shared/record/group-profile.ts';
-import {
-  DELETION,
-  encodeDeletion,
-  DEPARTURE,
-  EDIT,
-  REACTION,
-  TEXT,
-} from '../shared/record/record.ts';
+import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record-types.ts';
+import { encodeDeletion } from '../shared/record/record.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
 import { EMPTY_VIEW, foldEntries, NOTHING_DECIDED } from '../shared/view/fold.ts';

@@ -9,7 +9,8 @@ import { encodeVoters, groupHash } from '../shared/protocol/wire/codec.ts';
 import type { Entry, UnhashedEntry } from '../shared/protocol/types.ts';
 import { Random } from '../shared/random.ts';
 import { encodeAdmission } from '../shared/record/membership.ts';
-import { ADMISSION, recordId, TEXT } from '../shared/record/record.ts';
+import { ADMISSION, TEXT } from '../shared/record/record-types.ts';
+import { recordId } from '../shared/record/record.ts';
 import { groupOf } from '../main/peer/keys/group-id.ts';
 import {
   type Identity,

@@ -7,7 +7,7 @@ import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/replica-host
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
-import { PUSH } from '../../shared/record/record.ts';
+import { PUSH } from '../../shared/record/record-types.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { freePort } from '../free-port.ts';
 import { groupAtPageServer, shownTexts } from './browser-peer.ts';

@@ -14,7 +14,7 @@ import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { idOf } from '../../shared/protocol/testing/entries.ts';
-import { TEXT } from '../../shared/record/record.ts';
+import { TEXT } from '../../shared/record/record-types.ts';
 import { groupFoldersIn } from './group-folders.ts';
 import { launcher } from './launcher-per-test.ts';
 

@@ -37,13 +37,12 @@ import {
   type PeerKey,
   type UnhashedEntry,
 } from '../../shared/protocol/types.ts';
+import { REMOVAL, TEXT } from '../../shared/record/record-types.ts';
 import {
   digestOfUnsigned,
   encodeRecord,
   recordId,
-  REMOVAL,
   SALT_BYTES,
-  TEXT,
 } from '../../shared/record/record.ts';
 import type { PeerProcess } from './peer-process.ts';
 

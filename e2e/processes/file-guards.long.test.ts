@@ -12,7 +12,7 @@ import { decodeFileFrame, encodeFileFrame } from '../../shared/files/frames.ts';
 import { replicasBefore } from '../../shared/files/replica-placement.ts';
 import type { Message } from '../../shared/protocol/types.ts';
 import { encodeFile } from '../../shared/record/contents.ts';
-import { FILE } from '../../shared/record/record.ts';
+import { FILE } from '../../shared/record/record-types.ts';
 import { connectAttacker } from './attacker.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 

@@ -12,13 +12,13 @@ import { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { encodeMessage } from '../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
 import type { Message, PeerKey } from '../../shared/protocol/types.ts';
+import { TEXT } from '../../shared/record/record-types.ts';
 import {
   digestOfUnsigned,
   encodeRecord,
   recordId,
   SALT_BYTES,
   SIGNATURE_BYTES,
-  TEXT,
 } from '../../shared/record/record.ts';
 import { heartbeat } from './attacker.ts';
 import type { Flood } from './trials/floods.ts';

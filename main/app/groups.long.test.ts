@@ -10,11 +10,11 @@ import type { Entry } from '../../shared/protocol/types.ts';
 import { encodeText, type Text } from '../../shared/record/contents.ts';
 import {
   DELETION,
-  encodeDeletion,
   TOPIC_ASSIGNMENT,
   GROUP_NAME,
   REFERRING_TEXT,
-} from '../../shared/record/record.ts';
+} from '../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { encodeTopicAssignment } from '../../shared/record/topic.ts';
 import { ok } from '../../shared/result.ts';

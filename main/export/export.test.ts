@@ -16,13 +16,13 @@ import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
 import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
 import {
   DELETION,
-  encodeDeletion,
   EDIT,
   LIST,
   MEMBER_NAME,
   REFERRING_TEXT,
   TEXT,
-} from '../../shared/record/record.ts';
+} from '../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../shared/record/record.ts';
 import { setAppLanguage } from '../../shared/i18n/texts.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { verifyFile } from '../cli/commands/verify.ts';

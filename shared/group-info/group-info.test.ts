@@ -7,8 +7,8 @@ import {
   GROUP_INFO,
   HIDING,
   MEMBER_PICTURE,
-  encodeDeletion,
-} from '../record/record.ts';
+} from '../record/record-types.ts';
+import { encodeDeletion } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { GroupInfo } from './group-info.ts';
 import { PINS_MAX } from './limits.ts';

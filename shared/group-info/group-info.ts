@@ -16,13 +16,8 @@ import {
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
 import { type IsSigned, type Payload, payloadOf } from '../record/payload.ts';
-import {
-  ADMIN_GROUP_INFO,
-  GROUP_INFO,
-  HIDING,
-  MEMBER_PICTURE,
-  recordTypeOf,
-} from '../record/record.ts';
+import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
 import { PINS_MAX } from './limits.ts';
 import { type InfoChange, type PictureFile, isPermitted } from './records.ts';

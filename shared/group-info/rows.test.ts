@@ -1,7 +1,7 @@
 /** The rows that changes of the group info get in the conversation. */
 import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record.ts';
+import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { EMPTY_VIEW, NOTHING_DECIDED, foldEntries } from '../view/fold.ts';
 import { rowAsText } from '../view/row-text.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeBlobPointer } from '../record/file-servers.ts';
-import { BLOB_POINTER } from '../record/record.ts';
+import { BLOB_POINTER } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { BlobDirectory } from './blob-directory.ts';
 

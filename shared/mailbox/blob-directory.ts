@@ -3,7 +3,8 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
 import { type IsSigned, payloadOf } from '../record/payload.ts';
-import { BLOB_POINTER, FILE_SERVERS, recordTypeOf } from '../record/record.ts';
+import { BLOB_POINTER, FILE_SERVERS } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
 import { retainableCopy } from './directory.ts';
 

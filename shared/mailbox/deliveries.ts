@@ -1,15 +1,8 @@
 /** Tracks which devices have stored the user's recent records. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import {
-  CHECKPOINT,
-  FEATURES,
-  LEARNER,
-  MAILBOX_KEY,
-  MEMBER_NAME,
-  PUSH,
-  recordTypeOf,
-} from '../record/record.ts';
+import { hasTrait } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import { type Head, recipientOf } from './letter.ts';
 import type { Needs } from './needs.ts';
 import type { OwnRecord } from './state.ts';
@@ -18,15 +11,6 @@ import type { MailDelivery } from './status.ts';
 const RECORDS_MAX = 200;
 /** In a large group fewer records are reported, so that one report names at most this many members. */
 const NAMES_MAX = 2_000;
-/** The app writes these by itself. Every other record is an act of the user, who is warned before quitting with it unposted. */
-const BOOKKEEPING: ReadonlySet<unknown> = new Set([
-  CHECKPOINT,
-  FEATURES,
-  LEARNER,
-  MAILBOX_KEY,
-  MEMBER_NAME,
-  PUSH,
-]);
 
 /** The constructor's `records` array is changed in place, and the caller persists it. */
 export class Deliveries {
@@ -39,7 +23,7 @@ export class Deliveries {
   accepted({ body, id }: Message): void {
     this.#records.push({
       id,
-      isContent: !BOOKKEEPING.has(recordTypeOf(body)),
+      isContent: !hasTrait(recordTypeOf(body), 'bookkeeping'),
       seq: null,
       deliveredTo: [],
     });

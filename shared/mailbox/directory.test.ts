@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { idOf, keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeMailKeys, encodeRelayChoice } from '../record/mailbox.ts';
-import { MAILBOX, MAILBOX_KEY } from '../record/record.ts';
+import { MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { MailDirectory } from './directory.ts';
 

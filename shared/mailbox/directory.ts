@@ -8,7 +8,8 @@ import {
   RELAYS_MAX,
 } from '../record/mailbox.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
-import { MAILBOX, MAILBOX_KEY, recordTypeOf } from '../record/record.ts';
+import { MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import type { Roster, RosterChecks } from '../record/roster.ts';
 
 /** The most devices that an envelope is sealed for. */

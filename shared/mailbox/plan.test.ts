@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { chain, epoch, idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
-import { REDUCED_PICTURE } from '../record/record.ts';
+import { REDUCED_PICTURE } from '../record/record-types.ts';
 import { headsOf, selectMail, sizeOf, type Urgency } from './plan.ts';
 
 const SPACE = { bytes: 1_000, fillBytes: 600 };

@@ -2,7 +2,8 @@
 import { must } from '../assert.ts';
 import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import { REDUCED_PICTURE, recordTypeOf } from '../record/record.ts';
+import { REDUCED_PICTURE } from '../record/record-types.ts';
+import { recordTypeOf } from '../record/record.ts';
 import type { Head } from './letter.ts';
 
 /** The maximum encoding overhead of one record or entry in a letter, on top of its body. */

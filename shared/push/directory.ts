@@ -3,7 +3,8 @@ import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import type { IsSigned } from '../record/payload.ts';
 import { decodeSealedSubscription, type SealedSubscription } from '../record/push.ts';
-import { decodeRecord, PUSH, recordTypeOf } from '../record/record.ts';
+import { PUSH } from '../record/record-types.ts';
+import { decodeRecord, recordTypeOf } from '../record/record.ts';
 
 export class PushDirectory {
   readonly #isSigned: IsSigned;

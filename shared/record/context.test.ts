@@ -4,7 +4,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { contextSlotOf } from './context.ts';
 import { encodeMailKeys } from './mailbox.ts';
 import { encodeKey } from './membership.ts';
-import { DEPARTURE, MAILBOX_KEY, MEMBER_NAME, REMOVAL, REVOCATION, TEXT } from './record.ts';
+import { DEPARTURE, MAILBOX_KEY, MEMBER_NAME, REMOVAL, REVOCATION, TEXT } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
 
 const author = 'ab'.repeat(32);

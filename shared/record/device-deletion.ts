@@ -10,7 +10,8 @@ import type { MessageId, PeerKey } from '../model.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { type Admission, readAdmission, writeAdmission } from './membership.ts';
-import { decodeRecord, deletedIdIn, DEVICE_DELETION, recordTypeOf } from './record.ts';
+import { DEVICE_DELETION } from './record-types.ts';
+import { decodeRecord, deletedIdIn, recordTypeOf } from './record.ts';
 
 /** The most admissions in one deletion. Each takes 299 bytes and three signature checks. */
 export const DEVICE_PATH_MAX = 32;

@@ -10,7 +10,8 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { nameIn } from './contents.ts';
-import { ALIAS, decodeRecord, SIGNATURE_BYTES, recordTypeOf } from './record.ts';
+import { ALIAS } from './record-types.ts';
+import { decodeRecord, SIGNATURE_BYTES, recordTypeOf } from './record.ts';
 
 const GROUP_ID_BYTES = 16;
 export const ALIAS_TAG_BYTES = 16;

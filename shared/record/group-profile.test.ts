@@ -5,7 +5,7 @@ import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
 import { GroupProfile } from './group-profile.ts';
-import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record.ts';
+import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];

@@ -6,7 +6,8 @@
 import type { Features } from '../features.ts';
 import type { MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import { DEPARTURE, FEATURES, isControlRecord, recordTypeOf } from './record.ts';
+import { DEPARTURE, FEATURES } from './record-types.ts';
+import { isControlRecord, recordTypeOf } from './record.ts';
 import { type IsSigned, payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 

@@ -2,18 +2,9 @@
  * A hybrid logical clock for `sentAt`. A record refers only to its author's previous record, so among pending messages
  * of different authors only the timestamp sorts a reply after the message that prompted it.
  */
-import { ADMISSION, REMOVAL, RETIREMENT, REVOCATION } from './record.ts';
 
 /** Maximum drift: timestamps that are more than this ahead of the wall clock are ignored. */
 export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
-
-/**
- * The timestamps of these records are compared with invite expiries and with each other, so another member's clock
- * must not advance them.
- */
-export function keepsWallTime(type: number): boolean {
-  return type === ADMISSION || type === REVOCATION || type === REMOVAL || type === RETIREMENT;
-}
 
 /** `now` is always the wall clock, milliseconds since 1970. */
 export class HybridClock {

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
 import { LearnerDirectory } from './learner-directory.ts';
-import { BROWSER_POLICY, encodeRecord, LEARNER } from './record.ts';
+import { BROWSER_POLICY, LEARNER } from './record-types.ts';
+import { encodeRecord } from './record.ts';
 
 const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];
 const admission = messageOf(100, ADMITTER);

@@ -4,7 +4,8 @@ import type { Learner } from '../protocol/ready.ts';
 import type { Member, Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
 import { type IsSigned, type Payload, verifiedPayloadOf } from './payload.ts';
-import { BROWSER_POLICY, LEARNER, recordTypeOf } from './record.ts';
+import { BROWSER_POLICY, LEARNER } from './record-types.ts';
+import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
 
 type Rights = Pick<

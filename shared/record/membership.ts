@@ -27,7 +27,8 @@ import {
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { ADMISSION, DEVICE_ADMISSION, SIGNATURE_BYTES } from './record.ts';
+import { ADMISSION, DEVICE_ADMISSION } from './record-types.ts';
+import { SIGNATURE_BYTES } from './record.ts';
 
 /** A permission to join, signed by the member who made it. */
 export interface Invite {

@@ -8,11 +8,8 @@ import {
   encodeText,
 } from './contents.ts';
 import {
-  encodeDeletion,
   DELETION,
   EDIT,
-  encodeRecord,
-  ERASED,
   FEATURES,
   FILE,
   GROUP_NAME,
@@ -21,7 +18,8 @@ import {
   REACTION,
   REFERRING_TEXT,
   TEXT,
-} from './record.ts';
+} from './record-types.ts';
+import { encodeDeletion, encodeRecord, ERASED } from './record.ts';
 import { payloadOf } from './payload.ts';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };

@@ -85,7 +85,6 @@ import {
   BROWSER_POLICY,
   CHECKPOINT,
   CLOSING,
-  decodeRecord,
   DELETION,
   DEPARTURE,
   EDIT,
@@ -97,9 +96,6 @@ import {
   GROUP_NAME,
   HIDING,
   INVITE,
-  isAmendment,
-  isControlRecord,
-  isErased,
   LEARNER,
   LINK_PREVIEW,
   LIST,
@@ -121,8 +117,8 @@ import {
   REVOCATION,
   TEXT,
   TOPIC,
-  recordTypeOf,
-} from './record.ts';
+} from './record-types.ts';
+import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
 import {
   decodeTopicAssignment,
   decodeMove,

@@ -16,116 +16,21 @@ import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
+import {
+  ADMISSION,
+  APPOINTMENT,
+  DELETION,
+  DEVICE_ADMISSION,
+  EDIT,
+  hasTrait,
+  permissionOf,
+  REACTION,
+  REFERRING_TEXT,
+  REMOVAL,
+  RETIREMENT,
+  TEXT,
+} from './record-types.ts';
 
-/**
- * Record types. A peer stores and forwards types that it does not know. Types 1 to 63 are user content, which authors
- * can delete.
- */
-export const TEXT = 1;
-/** A text that is a reply or has mentions (contents.ts). */
-export const REFERRING_TEXT = 2;
-/** A file, with or without a text (attachment.ts). */
-export const FILE = 3;
-/** A question with options that people can pick (list.ts). */
-export const LIST = 4;
-/**
- * Types from here to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that
- * does not know them. An edit replaces the text of a message of the same author.
- */
-export const EDIT = 32;
-/** An emoji reaction, by any member. */
-export const REACTION = 33;
-/** A preview for a link in a text of the same author (link-preview.ts). */
-export const LINK_PREVIEW = 34;
-/** Adds an option to a list of the same author. */
-export const OPTION = 35;
-/** The author's next record belongs to a topic (topic.ts). */
-export const TOPIC_ASSIGNMENT = 36;
-/** Moves a message of the same author to another topic. */
-export const MOVE = 37;
-/** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
-export const NOTE = 38;
-/** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
-export const REDUCED_PICTURE = 39;
-/**
- * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
- * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all
- * peers erase.
- */
-export const DELETION = 64;
-/** Holds the group's new name. */
-export const GROUP_NAME = 65;
-/** Holds the author's new name. */
-export const MEMBER_NAME = 66;
-/** The author has left the group permanently. No content. */
-export const DEPARTURE = 67;
-/** The first of the membership records (membership.ts). The author creates an invite. */
-export const INVITE = 68;
-/** The author admits a joining peer that has presented an invite. */
-export const ADMISSION = 69;
-/** Revokes an invite. */
-export const REVOCATION = 70;
-/** Removes a member. */
-export const REMOVAL = 71;
-/** Grants or revokes admin rights. */
-export const APPOINTMENT = 72;
-/** Announces the features that the author's app supports (features.ts): four bytes. */
-export const FEATURES = 73;
-/**
- * An admin hides or unhides a message. Its bytes stay: only the author can have them erased, and every peer rejects an
- * erased record that lacks the author's deletion.
- */
-export const HIDING = 74;
-/**
- * The author picks a list option, or withdraws the pick. It is a control record so that it cannot be deleted, which
- * would change the result of a closed list.
- */
-export const PICK = 75;
-/** Closes a list of the same author. */
-export const CLOSING = 76;
-/** An admin closes another member's list. */
-export const ADMIN_CLOSING = 77;
-/** An admin moves another member's message to another topic. */
-export const ADMIN_MOVE = 78;
-/** Opens, renames, closes or reopens a topic. */
-export const TOPIC = 79;
-/** An admin names the group's mailbox relays (mailbox.ts). */
-export const MAILBOX = 80;
-/** Publishes or withdraws a device's mail keys. */
-export const MAILBOX_KEY = 81;
-/** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
-export const CHECKPOINT = 82;
-/** Says whether a member is a learner, and binds its id (learner.ts). */
-export const LEARNER = 83;
-/** An admin forbids or allows learners. */
-export const BROWSER_POLICY = 84;
-/** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
-export const PUSH = 85;
-/** Like {@link INVITE}, for another device of the author's person. */
-export const DEVICE_INVITE = 86;
-/** Like {@link ADMISSION}, with such an invite. The new device has countersigned it. */
-export const DEVICE_ADMISSION = 87;
-/** Ends the membership of one device. Its person stays. */
-export const RETIREMENT = 88;
-/** Deletes a record that another device of the author's person has written (device-deletion.ts). */
-export const DEVICE_DELETION = 89;
-/** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
-export const DIRECT = 92;
-/** In a direct chat, proves who one of its two persons is in another group. */
-export const ALIAS = 93;
-/** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
-export const GROUP_INFO = 94;
-/** Like {@link GROUP_INFO}, by an admin. It takes effect even if the group info is restricted to admins. */
-export const ADMIN_GROUP_INFO = 95;
-/** Sets or removes the author's picture. */
-export const MEMBER_PICTURE = 96;
-/** An admin names the group's file servers (file-servers.ts). */
-export const FILE_SERVERS = 97;
-/**
- * Names the sealed blob that holds a message's file. The record remains after the message is deleted, so the author can
- * still tell what to delete on the file servers.
- */
-export const BLOB_POINTER = 98;
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 const DIGEST_BYTES = 32;
@@ -184,7 +89,7 @@ export interface RecordContext {
   readonly after: MessageId | null;
   /**
    * The author's timestamp, milliseconds since 1970: from its hybrid clock (hybrid-clock.ts), or from its wall clock
-   * for the types of `keepsWallTime` and for records that the peer writes on its own.
+   * for the `wall-time` types and for records that the peer writes on its own.
    */
   readonly sentAt: number;
 }
@@ -265,15 +170,14 @@ export function isControlRecord(bytes: Uint8Array): boolean {
 export function isOfFirstRelease(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
   return (
-    [TEXT, REFERRING_TEXT, EDIT, REACTION].includes(type) ||
+    [TEXT, REFERRING_TEXT, EDIT, REACTION].some((one) => one === type) ||
     (type >= DELETION && type <= APPOINTMENT)
   );
 }
 
 /** True for an edit, a link preview, an added option or a reduced picture. The author deletes these with their message. */
 export function isAddition(bytes: Uint8Array): boolean {
-  const type = bytes[0];
-  return type === EDIT || type === LINK_PREVIEW || type === OPTION || type === REDUCED_PICTURE;
+  return hasTrait(bytes[0], 'addition');
 }
 
 /** True for the admission of a person or of a linked device. */
@@ -288,19 +192,12 @@ export function isExclusion(bytes: Uint8Array): boolean {
 
 /** True for a control record that is valid only if its author is an admin. Membership and the browser policy have their own rules. */
 export function needsAdmin(bytes: Uint8Array): boolean {
-  const [type] = bytes;
-  return (
-    type === HIDING ||
-    type === ADMIN_CLOSING ||
-    type === ADMIN_MOVE ||
-    type === ADMIN_GROUP_INFO ||
-    isServerChoice(bytes)
-  );
+  return permissionOf(bytes[0]) === 'admin' || isServerChoice(bytes);
 }
 
 /** True for a choice of relays or file servers. In a direct chat, which has no admin, both persons may write one. */
 export function isServerChoice(bytes: Uint8Array): boolean {
-  return bytes[0] === MAILBOX || bytes[0] === FILE_SERVERS;
+  return permissionOf(bytes[0]) === 'admin-or-direct';
 }
 
 /** True for an amendment of an earlier message, even if erased. */

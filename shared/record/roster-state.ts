@@ -10,7 +10,8 @@ import { Admins, ForkHistory } from './admins.ts';
 import { decodeDirectTerms, type DirectTerms } from './direct.ts';
 import type { Admission, Appointment, Invite, MadeInvite } from './membership.ts';
 import { payloadOf } from './payload.ts';
-import { decodeRecord, DIRECT, REMOVAL, recordTypeOf } from './record.ts';
+import { DIRECT, REMOVAL } from './record-types.ts';
+import { decodeRecord, recordTypeOf } from './record.ts';
 
 /** A device's admission, as recorded in the log. */
 export interface AdmittedMember {

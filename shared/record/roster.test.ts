@@ -10,7 +10,7 @@ import {
   encodeKey,
   type Invite,
 } from './membership.ts';
-import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from './record.ts';
+import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from './record-types.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from './testing/unsigned.ts';
 

@@ -25,15 +25,11 @@ import {
   DEPARTURE,
   DIRECT,
   INVITE,
-  isAdmission,
-  isExclusion,
-  isServerChoice,
   MEMBER_NAME,
-  needsAdmin,
   DEVICE_INVITE,
   RETIREMENT,
-  recordTypeOf,
-} from './record.ts';
+} from './record-types.ts';
+import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from './record.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Decisions } from './decisions.ts';

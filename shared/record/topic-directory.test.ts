@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
-import { TOPIC } from './record.ts';
+import { TOPIC } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
 import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
 import { findTopicByName, Topics } from './topic-directory.ts';

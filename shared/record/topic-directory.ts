@@ -11,7 +11,8 @@ import {
 } from '../model.ts';
 import { sanitizeLine } from '../sanitize-line.ts';
 import type { Message } from '../protocol/types.ts';
-import { TOPIC, recordTypeOf } from './record.ts';
+import { TOPIC } from './record-types.ts';
+import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
 import { type IsSigned, verifiedPayloadOf } from './payload.ts';
 import type { TopicAction } from './topic.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeReaction } from '../record/contents.ts';
-import { REACTION } from '../record/record.ts';
+import { REACTION } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { explainSeqGap } from './seq-gap.ts';
 

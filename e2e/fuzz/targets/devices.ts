@@ -35,13 +35,13 @@ import {
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
-  decodeRecord,
   DEVICE_ADMISSION,
   DEVICE_DELETION,
   DEVICE_INVITE,
   RETIREMENT,
   TEXT,
-} from '../../../shared/record/record.ts';
+} from '../../../shared/record/record-types.ts';
+import { decodeRecord } from '../../../shared/record/record.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget, textOf } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';

@@ -29,7 +29,7 @@ import {
   messageOf,
 } from '../../../shared/protocol/testing/entries.ts';
 import { POSITION_ZERO } from '../../../shared/protocol/types.ts';
-import { TEXT } from '../../../shared/record/record.ts';
+import { TEXT } from '../../../shared/record/record-types.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { idOf, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { DEPARTURE, ERASED, TEXT } from '../../../shared/record/record.ts';
+import { DEPARTURE, TEXT } from '../../../shared/record/record-types.ts';
+import { ERASED } from '../../../shared/record/record.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {

@@ -13,7 +13,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { FILE, GROUP_NAME, MAILBOX_KEY, MEMBER_NAME } from '../../../shared/record/record.ts';
+import { FILE, GROUP_NAME, MAILBOX_KEY, MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import {
   answers,

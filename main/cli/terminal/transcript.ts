@@ -2,7 +2,8 @@
 import type { MessageId, PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { LIST, recordTypeOf } from '../../../shared/record/record.ts';
+import { LIST } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ListResult } from '../../peer/replica-host/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';

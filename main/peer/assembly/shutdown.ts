@@ -1,6 +1,7 @@
 /** The ways in which a peer shuts down: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
 import type { PeerError } from '../../../shared/model.ts';
-import { DEPARTURE, RETIREMENT, recordTypeOf } from '../../../shared/record/record.ts';
+import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';

@@ -8,7 +8,8 @@ import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
-import { decodeRecord, FILE, recordTypeOf } from '../../../shared/record/record.ts';
+import { FILE } from '../../../shared/record/record-types.ts';
+import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import { KnownFile } from './known-file.ts';
 

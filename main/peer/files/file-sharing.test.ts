@@ -15,7 +15,8 @@ import {
 } from '../../../shared/protocol/testing/entries.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
-import { DELETION, encodeDeletion, encodeRecord, FILE } from '../../../shared/record/record.ts';
+import { DELETION, FILE } from '../../../shared/record/record-types.ts';
+import { encodeDeletion, encodeRecord } from '../../../shared/record/record.ts';
 import { DiskQuota } from './disk-quota.ts';
 import { diskUsageOf } from './usage.ts';
 import { FileSharing } from './file-sharing.ts';

@@ -12,7 +12,8 @@ import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { IsSigned } from '../../../shared/record/payload.ts';
-import { deletedIdIn, FILE, recordTypeOf } from '../../../shared/record/record.ts';
+import { FILE } from '../../../shared/record/record-types.ts';
+import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import type { Connections } from '../network/connections.ts';

@@ -32,7 +32,7 @@ import {
   GROUP_NAME,
   MEMBER_NAME,
   MEMBER_PICTURE,
-} from '../../../shared/record/record.ts';
+} from '../../../shared/record/record-types.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import {

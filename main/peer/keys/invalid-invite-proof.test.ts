@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeAppointment, encodeKey } from '../../../shared/record/membership.ts';
-import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record.ts';
+import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record-types.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import {
   type InvalidInviteProof,

@@ -7,13 +7,8 @@ import { must } from '../../../shared/assert.ts';
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
-import {
-  ADMISSION,
-  DELETION,
-  encodeDeletion,
-  GROUP_NAME,
-  TEXT,
-} from '../../../shared/record/record.ts';
+import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromTicket, readInvite } from '../keys/invite.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';

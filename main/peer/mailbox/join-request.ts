@@ -34,7 +34,8 @@ import {
   readAdmission,
   writeAdmission,
 } from '../../../shared/record/membership.ts';
-import { TEXT, recordTypeOf } from '../../../shared/record/record.ts';
+import { TEXT } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import { hmac, verifySignature } from '../keys/identity.ts';
 import { openWithKey, sealWithKey } from './envelope.ts';

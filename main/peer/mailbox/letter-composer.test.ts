@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { DELETION, encodeDeletion, isErased, TEXT } from '../../../shared/record/record.ts';
+import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';

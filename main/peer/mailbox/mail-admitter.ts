@@ -6,7 +6,7 @@ import type { Member, Message } from '../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
-import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import { verifySignature } from '../keys/identity.ts';

@@ -9,7 +9,7 @@ import type { PeerKey, Seq } from '../../../shared/model.ts';
 import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';

@@ -23,7 +23,7 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeCheckpointRecord, encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { CHECKPOINT, MAILBOX_KEY } from '../../../shared/record/record.ts';
+import { CHECKPOINT, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';

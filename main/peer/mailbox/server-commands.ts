@@ -12,7 +12,7 @@ import {
   type RelayChoice,
   RELAYS_MAX,
 } from '../../../shared/record/mailbox.ts';
-import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record.ts';
+import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
 import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailServiceDeps } from './mail-service.ts';

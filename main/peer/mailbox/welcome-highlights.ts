@@ -10,7 +10,8 @@ import type { Text } from '../../../shared/record/contents.ts';
 import type { Decisions } from '../../../shared/record/decisions.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { assignedTopicIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
-import { LIST, PICK, recordTypeOf } from '../../../shared/record/record.ts';
+import { LIST, PICK } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   contentAfterChanges,
   foldPending,

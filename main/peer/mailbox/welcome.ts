@@ -6,12 +6,8 @@ import { isCurrentMember, type PeerKey, type Seq } from '../../../shared/model.t
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { contextSlotOf, subjectOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import {
-  isAdmission,
-  MAILBOX,
-  REDUCED_PICTURE,
-  recordTypeOf,
-} from '../../../shared/record/record.ts';
+import { MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
+import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';

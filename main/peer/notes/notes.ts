@@ -5,7 +5,8 @@
 import { lazy } from '../../../shared/lazy.ts';
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { decodeRecord, NOTE, recordTypeOf } from '../../../shared/record/record.ts';
+import { NOTE } from '../../../shared/record/record-types.ts';
+import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../logger.ts';
 import { badCommandAsync } from '../replica-host/commands/command-errors.ts';

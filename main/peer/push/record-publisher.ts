@@ -8,7 +8,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
-import { PUSH } from '../../../shared/record/record.ts';
+import { PUSH } from '../../../shared/record/record-types.ts';
 import { concatBytes, hexOf } from '../bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { DELETION, encodeDeletion, TEXT } from '../../../shared/record/record.ts';
+import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../../shared/record/record.ts';
 import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { testGroup } from '../keys/testing/groups.ts';

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { sha256 } from '../keys/identity.ts';
 import { buildMerkleTree, merkleRootOf } from '../../../shared/record/merkle-proof.ts';
+import { TEXT } from '../../../shared/record/record-types.ts';
 import {
   decodeRecord,
   digestOf,
@@ -12,7 +13,6 @@ import {
   RECORD_OVERHEAD_MAX,
   recordId,
   type RecordContext,
-  TEXT,
   textIn,
 } from '../../../shared/record/record.ts';
 

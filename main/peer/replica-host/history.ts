@@ -8,11 +8,11 @@ import {
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { PICK } from '../../../shared/record/record-types.ts';
 import {
   isErased,
   isServerChoice,
   needsAdmin,
-  PICK,
   recordTypeOf,
 } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';

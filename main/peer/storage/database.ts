@@ -10,7 +10,7 @@ import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import { DELETION } from '../../../shared/record/record.ts';
+import { DELETION } from '../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Checkpointer } from './checkpointer.ts';

@@ -7,7 +7,12 @@ import type { MessageVersion } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../../shared/record/record.ts';
+import {
+  EDIT,
+  LINK_PREVIEW,
+  REACTION,
+  REDUCED_PICTURE,
+} from '../../../shared/record/record-types.ts';
 import type { MessageChange } from '../../../shared/view/changes.ts';
 import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
 

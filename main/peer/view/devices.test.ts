@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { encodeEdit } from '../../../shared/record/contents.ts';
 import { admissionTypeOf, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
-import { EDIT, RETIREMENT, TEXT } from '../../../shared/record/record.ts';
+import { EDIT, RETIREMENT, TEXT } from '../../../shared/record/record-types.ts';
 import { Roster } from '../../../shared/record/roster.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity, verifySignature } from '../keys/identity.ts';

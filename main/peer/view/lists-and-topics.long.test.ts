@@ -7,7 +7,8 @@ import { encodeList, encodeText } from '../../../shared/record/contents.ts';
 import { encodeKey } from '../../../shared/record/membership.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
-import * as types from '../../../shared/record/record.ts';
+import * as types from '../../../shared/record/record-types.ts';
+import { encodeDeletion, textIn } from '../../../shared/record/record.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../../shared/record/topic.ts';
 import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
@@ -80,7 +81,7 @@ class Author {
   }
 
   deletes({ id }: Message): Message {
-    return this.writes(types.DELETION, types.encodeDeletion(id));
+    return this.writes(types.DELETION, encodeDeletion(id));
   }
 }
 
@@ -175,7 +176,7 @@ test('a topic numbers its own rows, across blocks and after moves', () => {
   );
   const said = ann.says(...texts);
   const idOf = (text: string): MessageId =>
-    said.find(({ body }) => Buffer.from(types.textIn(body) ?? []).toString() === text)?.id ?? '';
+    said.find(({ body }) => Buffer.from(textIn(body) ?? []).toString() === text)?.id ?? '';
   const view = viewOf([
     ...said,
     ann.moves(idOf('m1'), TRIP),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { encodeEdit } from '../../../shared/record/contents.ts';
-import { EDIT, TEXT } from '../../../shared/record/record.ts';
+import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity } from '../keys/identity.ts';

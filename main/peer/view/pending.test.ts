@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeEdit } from '../../../shared/record/contents.ts';
-import { EDIT, ERASED, TEXT } from '../../../shared/record/record.ts';
+import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
+import { ERASED } from '../../../shared/record/record.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
 import { EMPTY_VIEW, foldEntries } from '../../../shared/view/fold.ts';
 import { story } from '../../../shared/view/testing/log-builder.ts';

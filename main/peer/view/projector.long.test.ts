@@ -29,7 +29,6 @@ import {
 } from '../../../shared/record/contents.ts';
 import {
   DELETION,
-  encodeDeletion,
   EDIT,
   FILE,
   HIDING,
@@ -37,7 +36,8 @@ import {
   REACTION,
   REFERRING_TEXT,
   TEXT,
-} from '../../../shared/record/record.ts';
+} from '../../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../../shared/record/record.ts';
 import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';

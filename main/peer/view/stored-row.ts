@@ -9,14 +9,12 @@ import { readUuid, UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/u
 import type { Text } from '../../../shared/record/contents.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
+import { FILE, LIST, TEXT } from '../../../shared/record/record-types.ts';
 import {
   decodeRecord,
   encodeRecord,
-  FILE,
-  LIST,
   SALT_BYTES,
   SIGNATURE_BYTES,
-  TEXT,
 } from '../../../shared/record/record.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 

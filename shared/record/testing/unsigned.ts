@@ -1,5 +1,6 @@
 /** Unsigned records, for tests that do not check authorship. */
-import { encodeRecord, SALT_BYTES, SIGNATURE_BYTES, TEXT } from '../record.ts';
+import { TEXT } from '../record-types.ts';
+import { encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../record.ts';
 
 export function unsigned(type: number, content: Uint8Array): Uint8Array {
   const signature = new Uint8Array(SIGNATURE_BYTES);

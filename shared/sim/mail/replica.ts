@@ -2,7 +2,7 @@
 import type { Device } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Member, Message } from '../../protocol/types.ts';
-import { REMOVAL } from '../../record/record.ts';
+import { REMOVAL } from '../../record/record-types.ts';
 
 export class SimReplica {
   readonly log: Entry[] = [];

@@ -10,7 +10,7 @@
 import { DAY_MS, HOUR_MS } from '../../durations.ts';
 import type { PeerKey } from '../../model.ts';
 import type { Member } from '../../protocol/types.ts';
-import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record.ts';
+import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record-types.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import { Visit, welcomeTagOf } from './visit.ts';
 import { MailWorld, type SimDevice } from './world.ts';

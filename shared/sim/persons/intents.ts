@@ -19,7 +19,6 @@ import {
 import {
   APPOINTMENT,
   DELETION,
-  encodeDeletion,
   DEPARTURE,
   EDIT,
   INVITE,
@@ -31,9 +30,9 @@ import {
   REMOVAL,
   RETIREMENT,
   REVOCATION,
-  SIGNATURE_BYTES,
   TEXT,
-} from '../../record/record.ts';
+} from '../../record/record-types.ts';
+import { encodeDeletion, SIGNATURE_BYTES } from '../../record/record.ts';
 import { unsigned } from '../../record/testing/unsigned.ts';
 
 /** How an admitter lies: it lacks the device's countersignature, or it claims that an ordinary invite is for a device. */

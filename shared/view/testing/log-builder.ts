@@ -16,9 +16,7 @@ import {
   ADMISSION,
   APPOINTMENT,
   DELETION,
-  encodeDeletion,
   EDIT,
-  encodeRecord,
   GROUP_NAME,
   HIDING,
   MAILBOX,
@@ -26,10 +24,9 @@ import {
   REACTION,
   REFERRING_TEXT,
   REMOVAL,
-  SALT_BYTES,
-  SIGNATURE_BYTES,
   TEXT,
-} from '../../record/record.ts';
+} from '../../record/record-types.ts';
+import { encodeDeletion, encodeRecord, SALT_BYTES, SIGNATURE_BYTES } from '../../record/record.ts';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(SIGNATURE_BYTES) };
 

@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../main/peer/replica-host/testing/peers.t
 import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { FILE, TEXT } from '../../../shared/record/record.ts';
+import { FILE, TEXT } from '../../../shared/record/record-types.ts';
 import { crypto } from '../platform/crypto.ts';
 import type { TreeNode } from '../platform/storage/file-tree.ts';
 import { keepingMembership } from './membership-store.ts';

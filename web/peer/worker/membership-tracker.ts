@@ -15,7 +15,8 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
-import { deletedIdIn, DELETION, FILE, recordTypeOf } from '../../../shared/record/record.ts';
+import { DELETION, FILE } from '../../../shared/record/record-types.ts';
+import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/peer/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 

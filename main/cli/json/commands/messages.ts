@@ -1,7 +1,8 @@
 /** JSON commands that change or annotate an earlier message. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
-import { OPTION, recordTypeOf } from '../../../../shared/record/record.ts';
+import { OPTION } from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
 import { type JsonCommand, recordCommand } from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';

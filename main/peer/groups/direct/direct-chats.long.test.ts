@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { partnerOf } from '../../../../shared/direct.ts';
 import { FEATURE, OWN_FEATURES } from '../../../../shared/features.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import { NOTE } from '../../../../shared/record/record.ts';
+import { NOTE } from '../../../../shared/record/record-types.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';

@@ -12,7 +12,7 @@ import {
   encodeBlobPointer,
   MAILED_FILE_BYTES_MAX,
 } from '../../../../shared/record/file-servers.ts';
-import { BLOB_POINTER } from '../../../../shared/record/record.ts';
+import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
 import { concatBytes } from '../../bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';

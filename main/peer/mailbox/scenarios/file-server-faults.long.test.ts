@@ -17,7 +17,7 @@ import {
   writeMuch,
 } from './testing/blobs.ts';
 import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
-import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { createIdentity } from '../../keys/identity.ts';
 

@@ -1,7 +1,7 @@
 /** Who gets into a group by mail, and whose mail counts. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
-import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { Outbox } from '../../replica-host/commands/outbox.ts';
 import { linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { signedMailKeys } from '../mail-identity.ts';

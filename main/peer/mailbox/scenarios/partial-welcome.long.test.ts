@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { MAILBOX_KEY } from '../../../../shared/record/record.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
 import type { Peer } from '../../assembly/peer.ts';

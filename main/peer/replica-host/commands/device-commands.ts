@@ -14,7 +14,7 @@ import {
 import { displayNamesOf } from '../../../../shared/names.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts';
-import { DEVICE_INVITE, RETIREMENT } from '../../../../shared/record/record.ts';
+import { DEVICE_INVITE, RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Identity } from '../../keys/identity.ts';

@@ -5,7 +5,7 @@
 import { must } from '../../../../shared/assert.ts';
 import type { PeerError, PersonKey } from '../../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../../shared/record/direct.ts';
-import { ALIAS, DIRECT } from '../../../../shared/record/record.ts';
+import { ALIAS, DIRECT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { createAlias } from '../../keys/alias.ts';

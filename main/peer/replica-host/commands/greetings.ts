@@ -11,7 +11,8 @@ import {
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { framedLength } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { RECORD_OVERHEAD_MAX, SALT_BYTES, TEXT } from '../../../../shared/record/record.ts';
+import { TEXT } from '../../../../shared/record/record-types.ts';
+import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../../shared/record/record.ts';
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { type Identity, secureRandomBytes } from '../../keys/identity.ts';

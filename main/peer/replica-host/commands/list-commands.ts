@@ -17,8 +17,8 @@ import {
   LIST,
   OPTION,
   PICK,
-  recordTypeOf,
-} from '../../../../shared/record/record.ts';
+} from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { History } from '../history.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { badCommand } from './command-errors.ts';

@@ -13,8 +13,8 @@ import {
   OPTION,
   DEVICE_DELETION,
   REMOVAL,
-  recordTypeOf,
-} from '../../../../shared/record/record.ts';
+} from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
   foldPending,
   type MessageChange,

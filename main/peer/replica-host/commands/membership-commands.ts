@@ -30,7 +30,7 @@ import {
   INVITE,
   REMOVAL,
   REVOCATION,
-} from '../../../../shared/record/record.ts';
+} from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Identity } from '../../keys/identity.ts';

@@ -43,10 +43,10 @@ import {
   LINK_PREVIEW,
   LIST,
   REACTION,
-  RECORD_OVERHEAD_MAX,
   REFERRING_TEXT,
   TEXT,
-} from '../../../../shared/record/record.ts';
+} from '../../../../shared/record/record-types.ts';
+import { RECORD_OVERHEAD_MAX } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { FileSharing } from '../../files/file-sharing.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';

@@ -11,7 +11,8 @@ import type {
   SendOutcome,
 } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { HybridClock, keepsWallTime } from '../../../../shared/record/hybrid-clock.ts';
+import { hasTrait } from '../../../../shared/record/record-types.ts';
+import { HybridClock } from '../../../../shared/record/hybrid-clock.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import { err, ok } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
@@ -70,7 +71,8 @@ export class Outbox {
       return;
     }
     const now = wallNow();
-    const sentAt = unsigned.sentAt ?? (keepsWallTime(unsigned.type) ? now : this.#clock.next(now));
+    const sentAt =
+      unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { ...unsigned, sentAt }, request });
     this.#handlers.onQueued();
   }

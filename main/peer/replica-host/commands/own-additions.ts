@@ -13,12 +13,8 @@ import {
 import { hasAddress } from '../../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { type Payload, payloadOf } from '../../../../shared/record/payload.ts';
-import {
-  DELETION,
-  encodeDeletion,
-  isAddition,
-  DEVICE_DELETION,
-} from '../../../../shared/record/record.ts';
+import { DELETION, DEVICE_DELETION } from '../../../../shared/record/record-types.ts';
+import { encodeDeletion, isAddition } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
 import type { History } from '../history.ts';

@@ -8,7 +8,7 @@ import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isCurrentMember, type MessageId, type PeerStatus } from '../../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/record/attachment.ts';
 import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
-import { REDUCED_PICTURE } from '../../../../shared/record/record.ts';
+import { REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { History } from '../history.ts';

@@ -9,7 +9,12 @@ import type {
   TopicView,
 } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { ADMIN_MOVE, TOPIC_ASSIGNMENT, MOVE, TOPIC } from '../../../../shared/record/record.ts';
+import {
+  ADMIN_MOVE,
+  TOPIC_ASSIGNMENT,
+  MOVE,
+  TOPIC,
+} from '../../../../shared/record/record-types.ts';
 import {
   encodeTopicAssignment,
   encodeMove,

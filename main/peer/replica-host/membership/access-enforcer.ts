@@ -2,7 +2,8 @@
 import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { isAdmission, RETIREMENT, recordTypeOf } from '../../../../shared/record/record.ts';
+import { RETIREMENT } from '../../../../shared/record/record-types.ts';
+import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Refusal } from '../../network/connections.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';

@@ -6,7 +6,7 @@ import {
   encodeAdmission,
   encodeKey,
 } from '../../../../shared/record/membership.ts';
-import { ADMISSION, REVOCATION } from '../../../../shared/record/record.ts';
+import { ADMISSION, REVOCATION } from '../../../../shared/record/record-types.ts';
 import { Roster } from '../../../../shared/record/roster.ts';
 import { unsigned } from '../../../../shared/record/testing/unsigned.ts';
 import { encodeRoots } from '../../keys/group-id.ts';

@@ -16,7 +16,8 @@ import {
   encodeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { BROWSER_POLICY, isAdmission, LEARNER } from '../../../../shared/record/record.ts';
+import { BROWSER_POLICY, LEARNER } from '../../../../shared/record/record-types.ts';
+import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';

@@ -7,7 +7,7 @@ import { DEVICE_LINK_AS_INVITE } from '../../../../shared/invites/link.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeDeviceDeletion } from '../../../../shared/record/device-deletion.ts';
 import { encodeAdmission } from '../../../../shared/record/membership.ts';
-import { ADMISSION, DEVICE_DELETION } from '../../../../shared/record/record.ts';
+import { ADMISSION, DEVICE_DELETION } from '../../../../shared/record/record-types.ts';
 import { identityFromPrivateKey } from '../../keys/identity.ts';
 import {
   admissionFor,

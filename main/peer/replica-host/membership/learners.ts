@@ -1,7 +1,7 @@
 /** Acts on the records about learners: tells the replica, corrects this peer's own record, and enforces an admin's ban. */
 import type { Learner } from '../../../../shared/protocol/ready.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
-import { LEARNER } from '../../../../shared/record/record.ts';
+import { LEARNER } from '../../../../shared/record/record-types.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
 import type { PeerNetwork } from '../runtime/network.ts';

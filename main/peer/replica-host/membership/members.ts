@@ -22,12 +22,8 @@ import { PushDirectory } from '../../../../shared/push/directory.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { AliasDirectory } from '../../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../../shared/record/group-profile.ts';
-import {
-  FEATURES,
-  isControlRecord,
-  RETIREMENT,
-  recordTypeOf,
-} from '../../../../shared/record/record.ts';
+import { FEATURES, RETIREMENT } from '../../../../shared/record/record-types.ts';
+import { isControlRecord, recordTypeOf } from '../../../../shared/record/record.ts';
 import { Topics } from '../../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';

@@ -1,13 +1,8 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import {
-  DELETION,
-  encodeDeletion,
-  isErased,
-  MEMBER_NAME,
-  TEXT,
-} from '../../../../shared/record/record.ts';
+import { DELETION, MEMBER_NAME, TEXT } from '../../../../shared/record/record-types.ts';
+import { encodeDeletion, isErased } from '../../../../shared/record/record.ts';
 import { idOf } from '../../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { Author } from '../../storage/testing/conversation.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
 import type { PeerEvent } from '../../../../../shared/model.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
-import { MAILBOX_KEY } from '../../../../../shared/record/record.ts';
+import { MAILBOX_KEY } from '../../../../../shared/record/record-types.ts';
 import {
   startTestFileServer,
   type TestFileServer,

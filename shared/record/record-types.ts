@@ -1,0 +1,153 @@
+/** Every record type, with who may write it and how peers treat it. A peer stores and forwards types that it does not know. */
+import { assert } from '../assert.ts';
+
+/** Whose records of a type have an effect. */
+type Permission =
+  | 'member'
+  | 'admin'
+  /** An admin's, or either person's in a direct chat, which has no admin. */
+  | 'admin-or-direct'
+  /** It depends on the content, and is decided where the record is applied, as in roster.ts. */
+  | 'custom';
+
+type Trait =
+  /** The author deletes it together with the message that it amends. */
+  | 'addition'
+  /** The app writes it by itself, so the user is not warned before quitting with it unposted. */
+  | 'bookkeeping'
+  /** Its timestamp is compared with invite expiries, so it comes from the wall clock: other members can advance the hybrid one. */
+  | 'wall-time'
+  /** A peer needs it before it has the history, while catching up or after joining by mail (context.ts). */
+  | 'catch-up'
+  | 'welcome';
+
+const definitions = new Map<
+  number | undefined,
+  { readonly permission: Permission; readonly traits: readonly Trait[] }
+>();
+
+function define<const Type extends number>(
+  type: Type,
+  permission: Permission,
+  traits: readonly Trait[] = [],
+): Type {
+  assert(!definitions.has(type), 'each record type has its own number');
+  definitions.set(type, { permission, traits });
+  return type;
+}
+
+/** Undefined for an unknown or erased type. */
+export function permissionOf(type: number | undefined): Permission | undefined {
+  return definitions.get(type)?.permission;
+}
+
+export function hasTrait(type: number | undefined, trait: Trait): boolean {
+  return definitions.get(type)?.traits.includes(trait) === true;
+}
+
+/** Types 1 to 63 are user content, which authors can delete. */
+export const TEXT = define(1, 'member');
+/** A text that is a reply or has mentions (contents.ts). */
+export const REFERRING_TEXT = define(2, 'member');
+/** A file, with or without a text (attachment.ts). */
+export const FILE = define(3, 'member');
+/** A question with options that people can pick (list.ts). */
+export const LIST = define(4, 'member');
+/**
+ * Types from here to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that
+ * does not know them. An edit replaces the text of a message of the same author.
+ */
+export const EDIT = define(32, 'member', ['addition']);
+/** An emoji reaction, by any member. */
+export const REACTION = define(33, 'member');
+/** A preview for a link in a text of the same author (link-preview.ts). */
+export const LINK_PREVIEW = define(34, 'member', ['addition']);
+/** Adds an option to a list of the same author. */
+export const OPTION = define(35, 'member', ['addition']);
+/** The author's next record belongs to a topic (topic.ts). */
+export const TOPIC_ASSIGNMENT = define(36, 'member');
+/** Moves a message of the same author to another topic. */
+export const MOVE = define(37, 'member');
+/** Bytes that are sealed for some devices, and opaque to all others (main/peer/notes/). */
+export const NOTE = define(38, 'member');
+/** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
+export const REDUCED_PICTURE = define(39, 'member', ['addition']);
+/**
+ * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
+ * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all
+ * peers erase.
+ */
+export const DELETION = define(64, 'member');
+/** Holds the group's new name. */
+export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);
+/** Holds the author's new name. */
+export const MEMBER_NAME = define(66, 'member', ['bookkeeping', 'catch-up', 'welcome']);
+/** The author has left the group permanently. No content. */
+export const DEPARTURE = define(67, 'member', ['welcome']);
+/** The first of the membership records (membership.ts). The author creates an invite. */
+export const INVITE = define(68, 'custom');
+/** The author admits a joining peer that has presented an invite. */
+export const ADMISSION = define(69, 'custom', ['wall-time', 'catch-up', 'welcome']);
+/** Revokes an invite. */
+export const REVOCATION = define(70, 'custom', ['wall-time']);
+/** Removes a member. */
+export const REMOVAL = define(71, 'custom', ['wall-time', 'catch-up', 'welcome']);
+/** Grants or revokes admin rights. */
+export const APPOINTMENT = define(72, 'custom', ['catch-up', 'welcome']);
+/** Announces the features that the author's app supports (features.ts): four bytes. */
+export const FEATURES = define(73, 'member', ['bookkeeping']);
+/**
+ * An admin hides or unhides a message. Its bytes stay: only the author can have them erased, and every peer rejects an
+ * erased record that lacks the author's deletion.
+ */
+export const HIDING = define(74, 'admin');
+/**
+ * The author picks a list option, or withdraws the pick. It is a control record so that it cannot be deleted, which
+ * would change the result of a closed list.
+ */
+export const PICK = define(75, 'member');
+/** Closes a list of the same author. */
+export const CLOSING = define(76, 'member');
+/** An admin closes another member's list. */
+export const ADMIN_CLOSING = define(77, 'admin');
+/** An admin moves another member's message to another topic. */
+export const ADMIN_MOVE = define(78, 'admin');
+/** Opens, renames, closes or reopens a topic. */
+export const TOPIC = define(79, 'member', ['catch-up', 'welcome']);
+/** An admin names the group's mailbox relays (mailbox.ts). */
+export const MAILBOX = define(80, 'admin-or-direct', ['welcome']);
+/** Publishes or withdraws a device's mail keys. */
+export const MAILBOX_KEY = define(81, 'member', ['bookkeeping', 'welcome']);
+/** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
+export const CHECKPOINT = define(82, 'custom', ['bookkeeping']);
+/** Says whether a member is a learner, and binds its id (learner.ts). */
+export const LEARNER = define(83, 'custom', ['bookkeeping']);
+/** An admin forbids or allows learners. */
+export const BROWSER_POLICY = define(84, 'custom');
+/** Publishes or withdraws a browser's push subscription, sealed (push.ts). */
+export const PUSH = define(85, 'member', ['bookkeeping']);
+/** Like {@link INVITE}, for another device of the author's person. A recovery needs this record once its author is retired. */
+export const DEVICE_INVITE = define(86, 'custom', ['catch-up', 'welcome']);
+/** Like {@link ADMISSION}, with such an invite. The new device has countersigned it. */
+export const DEVICE_ADMISSION = define(87, 'custom', ['catch-up', 'welcome']);
+/** Ends the membership of one device. Its person stays. */
+export const RETIREMENT = define(88, 'custom', ['wall-time', 'catch-up', 'welcome']);
+/** Deletes a record that another device of the author's person has written (device-deletion.ts). */
+export const DEVICE_DELETION = define(89, 'member');
+/** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
+export const DIRECT = define(92, 'custom');
+/** In a direct chat, proves who one of its two persons is in another group. */
+export const ALIAS = define(93, 'custom');
+/** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
+export const GROUP_INFO = define(94, 'member');
+/** Like {@link GROUP_INFO}, by an admin. It takes effect even if the group info is restricted to admins. */
+export const ADMIN_GROUP_INFO = define(95, 'admin');
+/** Sets or removes the author's picture. */
+export const MEMBER_PICTURE = define(96, 'member');
+/** An admin names the group's file servers (file-servers.ts). */
+export const FILE_SERVERS = define(97, 'admin-or-direct', ['welcome']);
+/**
+ * Names the sealed blob that holds a message's file. The record remains after the message is deleted, so the author can
+ * still tell what to delete on the file servers.
+ */
+export const BLOB_POINTER = define(98, 'member');
