@@ -116,7 +116,7 @@ export const mailbox = {
         'Deine Anfrage und die Nachrichten der Gruppe warten außerdem verschlüsselt auf den Servern, die die Einladung nennt.',
     },
     joining: {
-      welcome: 'Willkommen',
+      welcome: 'Willkommen in der Gruppe',
       posting: 'Einen Moment.',
       next: (by: string) =>
         `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,

@@ -117,7 +117,7 @@ export const mailbox = {
         'Your request and the group’s messages also wait sealed on the servers that the invitation names.',
     },
     joining: {
-      welcome: 'Welcome',
+      welcome: 'Welcome to the group',
       posting: 'One moment.',
       next: (by: string) =>
         `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
