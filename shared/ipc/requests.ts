@@ -162,8 +162,8 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** The user's private marks on a group and its messages; handled by main/peer/groups/overview/group-marks.ts. */
-export const MARK_REQUESTS = {
+/** The user's private marks on a group and its messages; handled by main/peer/groups/overview/overview-state.ts. */
+export const OVERVIEW_STATE_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
   /** Archiving a group unpins it. */
@@ -575,7 +575,7 @@ export const REQUESTS = {
   ...REACHABILITY_REQUESTS,
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
-  ...MARK_REQUESTS,
+  ...OVERVIEW_STATE_REQUESTS,
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
   ...DIRECT_REQUESTS,
@@ -625,7 +625,7 @@ export type ReachabilityHandlers = HandlersInGroup<typeof REACHABILITY_REQUESTS>
 export type TurnedAwayHandlers = HandlersInGroup<typeof TURNED_AWAY_REQUESTS>;
 export type GroupHandlers = HandlersInGroup<typeof GROUP_REQUESTS>;
 export type ReadStateHandlers = HandlersInGroup<typeof READ_STATE_REQUESTS>;
-export type MarkHandlers = HandlersInGroup<typeof MARK_REQUESTS>;
+export type OverviewStateHandlers = HandlersInGroup<typeof OVERVIEW_STATE_REQUESTS>;
 export type MailboxHandlers = HandlersInGroup<typeof MAILBOX_REQUESTS>;
 export type MessageHandlers = HandlersInGroup<typeof MESSAGE_REQUESTS>;
 export type ListHandlers = HandlersInGroup<typeof LIST_REQUESTS>;

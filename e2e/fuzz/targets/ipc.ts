@@ -326,7 +326,7 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,
-    greetings: { stored: async () => {} },
+    greetings: { whenStored: async () => {} },
     decisionsFrom: () => NOTHING_DECIDED,
     clocks: NO_CLOCKS,
     sendPresence: () => undefined,

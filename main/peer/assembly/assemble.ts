@@ -174,7 +174,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const status: StatusReporter = new StatusReporter({
     mailbox: () => mailbox.status,
-    withInfo: (base) => directory.extend(base),
+    withInfo: (base) => infoDirectory.extend(base),
     core,
     group,
     lifecycle,
@@ -211,7 +211,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       if (core.replica !== null) core.schedule();
     },
   });
-  const directory: InfoDirectory = new InfoDirectory({ files, group, members });
+  const infoDirectory: InfoDirectory = new InfoDirectory({ files, group, members });
   const listDirectory = new ListDirectory({ group, history, status });
 
   // The user's commands
@@ -225,7 +225,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     files,
     group,
     history,
-    info: directory.info,
+    info: infoDirectory.info,
     members,
     metadata,
     outbox,
@@ -327,7 +327,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
   });
   const dispatcher: ReadyDispatcher = new ReadyDispatcher({
-    directory,
+    infoDirectory,
     access,
     additions,
     clocks,

@@ -51,7 +51,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     connected: (peer, features) => {
       members.onConnected(peer, features);
       files.onConnected(peer);
-      recent.connected(peer, features);
+      recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
       clocks.sendTime(peer.id);
       const seq = deps.presence?.readTo() ?? 0;
@@ -64,7 +64,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       files.onDisconnected(peer);
       recent.disconnected(peer);
       if (key !== null) {
-        forkOffers.disconnected(key);
+        forkOffers.onDisconnected(key);
         clocks.disconnected(key);
       }
       core.input({ kind: 'link-down', peer, refused });

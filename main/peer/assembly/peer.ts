@@ -82,7 +82,7 @@ export async function openPeer(
     store: store.value,
     onEvent,
   });
-  const started = await peer.shutdown.started(await peer.startup.start());
+  const started = await peer.shutdown.closeIfStartupFailed(await peer.startup.start());
   return started.ok ? ok(new Peer(peer)) : started;
 }
 
@@ -92,7 +92,7 @@ function forkRefused(why: string): PeerError {
 
 export class Peer {
   readonly messages: MessageCommands;
-  readonly greetings: Pick<Greetings, 'stored'>;
+  readonly greetings: Pick<Greetings, 'whenStored'>;
   readonly lists: ListCommands;
   readonly topics: TopicCommands;
   readonly info: InfoCommands;
@@ -138,8 +138,8 @@ export class Peer {
   /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
   setTraceListener(onTrace: PeerTraceListener | null): void {
     const { core, network, status } = this.#components;
-    const namesOf = status.extend.bind(status);
-    core.setTracer(onTrace && new Tracer({ self: () => network.member, namesOf, onTrace }));
+    const extendStatus = status.extend.bind(status);
+    core.setTracer(onTrace && new Tracer({ self: () => network.member, extendStatus, onTrace }));
   }
 
   /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */

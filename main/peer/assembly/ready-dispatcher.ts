@@ -28,7 +28,7 @@ export interface ReadyDispatcherDeps {
   readonly additions: OwnAdditions;
   readonly clocks: ClockMonitor;
   readonly detached: DetachedMessages;
-  readonly directory: InfoDirectory;
+  readonly infoDirectory: InfoDirectory;
   readonly deviceDeletions: DeviceDeletions;
   readonly files: Pick<FileSharing, 'apply'>;
   readonly forkOffers: ForkOffers;
@@ -40,7 +40,7 @@ export interface ReadyDispatcherDeps {
   readonly notes: Pick<Notes, 'apply'>;
   readonly outbox: Outbox;
   readonly recentSource: Pick<RecentSource, 'applyFinal'>;
-  readonly shutdown: Pick<Shutdown, 'left'>;
+  readonly shutdown: Pick<Shutdown, 'onLeft'>;
   readonly status: StatusReporter;
   readonly onFinal: PeerOptions['onFinal'];
 }
@@ -63,7 +63,7 @@ export class ReadyDispatcher {
     for (const entry of committed) this.#applyFinal(entry, 'live');
     this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
-    if (status.isDirty) this.#deps.directory.refresh();
+    if (status.isDirty) this.#deps.infoDirectory.refresh();
     access.disconnectImpostors();
     if (changed !== null) {
       members.trackQuorum(changed);
@@ -80,7 +80,7 @@ export class ReadyDispatcher {
     const { access, additions, detached, group, members, recentSource, status } = this.#deps;
     group.applyFinal(entry);
     const change = members.applyFinal(entry);
-    if (change === 'roster') access.checkAdmission(entry);
+    if (change === 'roster') access.enforceAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
     this.#applyMessage(entry, entry, source);
@@ -104,11 +104,11 @@ export class ReadyDispatcher {
 
   /** Passes a message to each feature, after the roster has applied it. `entry` is null unless the message is final. */
   #applyMessage(message: Message, entry: Entry | null, source: Source): void {
-    const { deviceDeletions, directory, files, group, notes, outbox, status } = this.#deps;
+    const { deviceDeletions, infoDirectory, files, group, notes, outbox, status } = this.#deps;
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
-    const hasInfoChanged = directory.apply(message, entry);
+    const hasInfoChanged = infoDirectory.apply(message, entry);
     this.#deps.listDirectory.apply(message, entry);
     if (source === 'replay') {
       // File sharing replays its own records after the start, and notes are read on demand.
@@ -145,7 +145,7 @@ export class ReadyDispatcher {
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
     for (const message of pending) if (message.author === group.self) additions.track(message);
     for (const message of pending) additions.apply(message);
-    this.#deps.directory.refresh();
+    this.#deps.infoDirectory.refresh();
     await this.#deps.deviceDeletions.repair();
     return first;
   }
@@ -200,7 +200,7 @@ export class ReadyDispatcher {
         return;
       }
       case 'left':
-        shutdown.left();
+        shutdown.onLeft();
         return;
       default:
         assertNever(event, 'event');

@@ -61,7 +61,7 @@ export class Shutdown {
    * Called with the outcome of the startup. If that or the store has failed, it closes the peer without emitting any event, and
    * returns the error.
    */
-  async started(outcome: Result<null, PeerError>): Promise<Result<null, PeerError>> {
+  async closeIfStartupFailed(outcome: Result<null, PeerError>): Promise<Result<null, PeerError>> {
     const { lifecycle } = this.#deps;
     const failure = lifecycle.startError ?? (outcome.ok ? null : outcome.error);
     this.#hasStarted = true;
@@ -127,7 +127,7 @@ export class Shutdown {
   /** Starts the core's graceful leave once the user's messages are durable, and resolves when it is complete. */
   async #leaveVoterSet(): Promise<void> {
     const { core, outbox } = this.#deps;
-    await outbox.drained();
+    await outbox.whenDrained();
     if (core.replica === null || this.#closing !== null) return;
     await new Promise<void>((resolve) => {
       this.#onLeft = resolve;
@@ -136,7 +136,7 @@ export class Shutdown {
   }
 
   /** The replica has completed its graceful leave. */
-  left(): void {
+  onLeft(): void {
     this.#onLeft?.();
   }
 

@@ -57,7 +57,7 @@ export interface StartupDeps {
   readonly detached: Pick<DetachedMessages, 'all'>;
   readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
   readonly files: Pick<FileSharing, 'load'>;
-  readonly greetings: Pick<Greetings, 'stored' | 'submit'>;
+  readonly greetings: Pick<Greetings, 'whenStored' | 'submit'>;
   readonly group: GroupState;
   readonly history: History;
   readonly identity: Identity;
@@ -151,7 +151,7 @@ export class Startup {
     if (!listening.ok) lifecycle.fail(listening.error);
     // The welcome mail carries a receipt that acknowledges the greetings (the messages sent with the join request). A receipt applies
     // only to messages that are already durable on this peer, so wait for that first.
-    await this.#deps.greetings.stored();
+    await this.#deps.greetings.whenStored();
   }
 
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */

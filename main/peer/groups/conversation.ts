@@ -12,18 +12,10 @@ import type {
   Seq,
   TopicId,
 } from '../../../shared/model.ts';
-import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
-import {
-  type Correction,
-  type FoldedPending,
-  foldPending,
-  isCorrection,
-  type PendingMessageRow,
-  rowAfter,
-} from '../../../shared/view/changes.ts';
+import { type FoldedPending, foldPending, rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
@@ -31,13 +23,15 @@ import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
-import { wallNow } from '../clock.ts';
+import {
+  IncomingMessages,
+  type IncomingMessagesOptions,
+  type MessageSummary,
+} from './reading/incoming-messages.ts';
 import { UnreadTracker, type UnreadTrackerOptions } from './reading/unread-tracker.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;
-/** While the peer catches up, a message older than this counts as missed. */
-const MISSED_AFTER_MS = 60_000;
 
 /** The view before any row is loaded. */
 export const EMPTY_CONVERSATION_VIEW: ConversationView = {
@@ -48,37 +42,17 @@ export const EMPTY_CONVERSATION_VIEW: ConversationView = {
   rows: [],
 };
 
-/** A message as the group list and notifications show it. */
-export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { readonly text: string };
-
-/** A new message from another member. */
-export interface UnreadMessage extends MessageSummary {
-  readonly message: MessageId;
-  /** The message mentions the user or replies to one of their messages. */
-  readonly isMention: boolean;
-  /** The message was sent while this peer was offline or partitioned. */
-  readonly isMissed: boolean;
-  /** The message is in a topic other than the selected one. */
-  readonly isInOtherTopic: boolean;
-}
-
 /** The options of the projection, and the callbacks into the group. */
-export interface ConversationOptions extends Omit<ViewOptions, 'onChange'>, UnreadTrackerOptions {
+export interface ConversationOptions
+  extends Omit<ViewOptions, 'onChange'>, UnreadTrackerOptions, IncomingMessagesOptions {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
-  /** Whether others may have final messages that this peer lacks. */
-  readonly isBehind: () => boolean;
   /** The person who owns a device. Without it every device is a person of its own. */
   readonly personOf?: (device: PeerKey) => PersonKey;
   /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
   readonly onRowsChanged: (change: RowsChange) => void;
-  /** Called once for each new unread message from another member. */
-  readonly onUnread: (incoming: UnreadMessage) => void;
   readonly onListNotice: (notice: ListNotice) => void;
-  readonly isAdmin: (who: PersonKey) => boolean;
-  /** Another member has edited or deleted a message, or an admin has hidden one. */
-  readonly onCorrection: (correction: Correction) => void;
 }
 
 interface OrderedPending extends FoldedPending {
@@ -100,6 +74,7 @@ function newRowGeneration(): number {
 export class Conversation {
   readonly unread: UnreadTracker;
   readonly #options: ConversationOptions;
+  readonly #incoming: IncomingMessages;
   readonly #view: View;
   readonly #pending = new Map<MessageId, PendingMessage>();
   /** `#pending` in order and folded; null after a change, until it is needed. */
@@ -116,10 +91,6 @@ export class Conversation {
   /** See {@link RowsChange.missedTo}. */
   #missedTo: Seq = 0;
   #newest: Row | null = null;
-  /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
-  readonly #deleted = new Map<MessageId, PersonKey>();
-  /** Messages that an admin has hidden since the group was opened. */
-  readonly #hidden = new Set<MessageId>();
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
@@ -132,6 +103,13 @@ export class Conversation {
       folded: () => this.#folded,
       topic: () => this.#topic?.topic,
       view: () => this.#view,
+    });
+    this.#incoming = new IncomingMessages(options, {
+      unread: this.unread,
+      authorOf: (id) => this.#authorOf(id),
+      isPending: (id) => this.#pending.has(id),
+      showsTopic: (topic) => this.#topic === null || this.#topic.topic === topic,
+      isClosed: () => this.#closing !== null,
     });
     const onChange = (change: ViewChange): void => this.#onChange(change);
     const read: ViewOptions['read'] = async (from) => ({
@@ -169,7 +147,7 @@ export class Conversation {
       if (entry.kind !== 'message') continue;
       if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
-        this.#report(
+        this.#incoming.report(
           this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
         );
     }
@@ -197,7 +175,7 @@ export class Conversation {
     if (known === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.trackSeen(message);
-      else this.#report(message);
+      else this.#incoming.report(message);
     }
     this.unread.recountSoon();
     return message;
@@ -304,42 +282,6 @@ export class Conversation {
     this.#closing ??= this.#view.close();
     this.#onProjected();
     return this.#closing;
-  }
-
-  /** Reports another member's new message, edit, deletion or hiding. */
-  #report(message: PendingMessage): void {
-    if (message.author === this.#options.self) return;
-    const { changes, rows } = foldPending([message]);
-    for (const change of [...changes.values()].flat()) {
-      if (!isCorrection(change)) continue;
-      if (change.kind === 'hiding') {
-        // Final entries arrive here without a permission check.
-        if (!this.#options.isAdmin(change.author)) continue;
-        if (change.isHidden) this.#hidden.add(change.message);
-        else this.#hidden.delete(change.message);
-      }
-      if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
-      this.#options.onCorrection(change);
-    }
-    for (const row of rows)
-      if (row.kind === 'text' && !this.unread.isAlreadySeen(row.id)) void this.#reportText(row);
-  }
-
-  async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
-    const { author, id: message, re, sentAt } = row;
-    const { isBehind, self } = this.#options;
-    // Age alone is not enough, because the author's clock may be slow.
-    const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
-    let isMention = isMentioned(row, self);
-    // The parent message may be outside the cached rows.
-    if (!isMention && re !== undefined) isMention = (await this.#authorOf(re)) === self;
-    const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isMention && this.#options.topicReadState().muted.includes(row.topic ?? '');
-    if (this.#closing !== null || isDeletedOrHidden || isMuted) return;
-    if (isMention && this.#pending.has(message)) this.unread.trackMention(message);
-    const text = messageSummaryOf(row);
-    const isInOtherTopic = this.#topic !== null && this.#topic.topic !== row.topic;
-    this.#options.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {

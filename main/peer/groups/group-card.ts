@@ -15,7 +15,8 @@ import {
 import { isAdmittedMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
-import type { Conversation, MessageSummary } from './conversation.ts';
+import type { MessageSummary } from './reading/incoming-messages.ts';
+import type { Conversation } from './conversation.ts';
 import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
 import type { GroupSettings } from './settings-schema.ts';
 

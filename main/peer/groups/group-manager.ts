@@ -17,7 +17,7 @@ import {
   reopenParams,
   resumeJoinParams,
 } from './opening/opening.ts';
-import { compareInList } from './overview/group-marks.ts';
+import { compareInList } from './overview/overview-state.ts';
 import type { GroupSettings, StoredJoin } from './settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
 
@@ -27,7 +27,7 @@ export interface GroupListener {
   /** An entry of the group list may have changed. */
   readonly onGroupsChanged: () => void;
   /** A new group could not be opened; its opener has the reason. */
-  readonly onRefused?: (group: GroupSession) => void;
+  readonly onOpenFailed?: (group: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved: (ref: GroupRef) => void;
   /** The last chance to write to the groups. The shutdown waits briefly for the result. */
@@ -36,7 +36,7 @@ export interface GroupListener {
 
 export interface GroupManagerOptions extends Omit<
   GroupSessionOptions,
-  'emit' | 'onCardChanged' | 'onRefused'
+  'emit' | 'onCardChanged' | 'onOpenFailed'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
   readonly forgetInvite: (group: string) => Promise<void>;
@@ -245,9 +245,9 @@ export class GroupManager {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
       onCardChanged: () => this.changed(),
-      onRefused: () => {
+      onOpenFailed: () => {
         this.#options.store.forgetJoin(ref);
-        for (const listener of this.#listeners) listener.onRefused?.(group);
+        for (const listener of this.#listeners) listener.onOpenFailed?.(group);
         this.changed();
       },
     });

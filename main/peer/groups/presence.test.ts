@@ -25,7 +25,7 @@ test('continuous typing and reading are throttled, and the last frame has the fi
   for (let time = 0; time < 6_000; time += 100) {
     presences.setTyping(true);
     readTo += 1;
-    presences.read();
+    presences.onRead();
     vi.advanceTimersByTime(100);
   }
   presences.setTyping(false);

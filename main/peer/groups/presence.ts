@@ -283,7 +283,7 @@ export class PresenceTracker {
   }
 
   /** Schedules a read receipt. */
-  read(): void {
+  onRead(): void {
     const wait = Math.max(0, this.#receiptSentAt + RECEIPT_INTERVAL_MS - performance.now());
     this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
   }

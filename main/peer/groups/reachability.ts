@@ -15,7 +15,7 @@ interface ReachabilityOptions {
   readonly onCardChanged: () => void;
 }
 
-export class Reachability {
+export class ReachabilityRequests {
   readonly #ref: GroupRef;
   readonly #options: ReachabilityOptions;
 

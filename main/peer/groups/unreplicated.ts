@@ -12,7 +12,7 @@ export interface UnreplicatedCounts {
   readonly name: string;
   readonly messages: number;
   readonly files: number;
-  /** The messages only wait to be posted to the mailbox. */
+  /** Posting to the mailbox is the only step left. */
   readonly isByMail?: boolean;
 }
 
@@ -39,13 +39,13 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
 export function unreplicatedMessagesOf(group: {
   readonly peerIfOpen: PeerHandle | null;
   readonly conversation: Conversation | null;
-  readonly stored: GroupSettings | null;
+  readonly settings: GroupSettings | null;
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
   const status = group.peerIfOpen?.status();
   if (status === undefined || group.conversation === null) return { messages: 0 };
   if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
   const { allTopics, pending } = group.conversation;
-  const people = Object.values(group.stored?.people ?? {});
+  const people = Object.values(group.settings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
 }
 

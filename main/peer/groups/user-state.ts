@@ -140,13 +140,13 @@ export class UserState implements GroupListener {
   }
 
   /** Removes the card of a group that has refused a device link. */
-  onRefused(group: GroupSession): void {
+  onOpenFailed(group: GroupSession): void {
     const { failure } = group.opener;
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
     void this.#manager.drop(group);
-    this.devices.onRefused(link, failure.error);
-    void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onRefused(link));
+    this.devices.onOpenFailed(link, failure.error);
+    void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onOpenFailed(link));
   }
 
   onRemoved(ref: GroupRef): void {

@@ -135,7 +135,7 @@ export class LetterComposer {
     const isUnheard = ({ member }: MailDevice): boolean =>
       (state.data.members[member.key]?.letterAt ?? 0) === 0;
     const isNeeded = group.forks.length > 0 && roster.others.some(isUnheard);
-    return (isNeeded ? group.admission?.forkEvidence() : undefined) ?? new Uint8Array(0);
+    return (isNeeded ? group.admissionControl?.forkEvidence() : undefined) ?? new Uint8Array(0);
   }
 
   /** Asks the state machine what to post, and reads the entries that it wants to see. */

@@ -156,7 +156,7 @@ export class MailAdmitter {
         continue;
       }
       const verdict = this.#open.has(admission.invite.key)
-        ? (group.admission?.authoriseByMail(admission) ?? 'later')
+        ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);

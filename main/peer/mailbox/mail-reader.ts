@@ -108,7 +108,7 @@ export class MailReader {
     if (
       group.current !== null &&
       letter.fork.length > 0 &&
-      group.admission?.forkRefusalFor(letter.group) === null
+      group.admissionControl?.forkRefusalFor(letter.group) === null
     ) {
       state.keepForkEvidence(letter.fork);
       forkOffers.receive(letter.fork);

@@ -204,7 +204,7 @@ export class MailService {
       state,
       onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
         if (signed !== undefined) this.#pushSubscriptions.merge([signed]);
-        if (isByThisPeer) ringing.admitted(admission.who, subscription);
+        if (isByThisPeer) ringing.onAdmitted(admission.who, subscription);
       },
       onBanned: () => this.#bans.post(),
       onRefused: ({ admission, keys }) => {
@@ -233,7 +233,7 @@ export class MailService {
     if (isNewest && hasReadMark)
       this.#deps.presence?.onPresence(from, { kind: 'has-read', seq, ...(pending && { pending }) });
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
-    this.#owner.ringing.read(letter);
+    this.#owner.ringing.onLetter(letter);
     this.blobs.onLetter(letter, isNewest);
   }
 
@@ -295,7 +295,7 @@ export class MailService {
   }
 
   async #flushLetters(): Promise<void> {
-    await this.#deps.outbox.drained();
+    await this.#deps.outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await this.#deps.core.durable();
     this.#deps.core.drain();

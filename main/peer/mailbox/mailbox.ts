@@ -135,14 +135,14 @@ export class Mailbox {
     this.#service?.wake();
   }
 
-  /** The members, their mail keys and the relays, as signed records. Kept as detached messages, they let an empty log find its group. */
-  async directoryRecords(): Promise<readonly Message[]> {
-    const { ownDirectory } = await import('./welcome.ts');
+  /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
+  async bootstrapRecords(): Promise<readonly Message[]> {
+    const { bootstrapRecordsOf } = await import('./welcome.ts');
     const { core, detached } = this.#deps;
     const log = core.replica?.inspect();
     if (log === undefined) return [];
     const pending = [...detached.all(), ...uncommittedInReplica(log)];
-    return ownDirectory(this.#deps, { commit: log.commitIndex, pending });
+    return bootstrapRecordsOf(this.#deps, { commit: log.commitIndex, pending });
   }
 
   /** Whether a device's mail shows that its app takes push subscriptions from letters. */

@@ -20,7 +20,7 @@ export interface JoinPushes {
    * A string that changes whenever the user's join push (the prepared push notification that an invitee is waiting) must be rebuilt. Null
    * unless one of the user's phones wants that notification.
    */
-  readonly source: () => string | null;
+  readonly cacheKey: () => string | null;
   /** Makes a join push for an invite that expires at `inviteUntil`, or never if that is 0. */
   readonly make: (inviteUntil: number) => JoinPush | null;
   /** Sends a join push, and resolves with whether the push service has accepted it. */
@@ -35,9 +35,9 @@ export interface Ringing {
   /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
-  readonly read: (letter: Letter) => void;
+  readonly onLetter: (letter: Letter) => void;
   /** This peer admits a device, whose join request may have a subscription. */
-  readonly admitted: (device: PeerKey, subscription: Subscription | undefined) => void;
+  readonly onAdmitted: (device: PeerKey, subscription: Subscription | undefined) => void;
   /** Resolves once the due pushes are sent. */
   readonly flush: () => Promise<void>;
 }

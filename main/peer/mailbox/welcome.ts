@@ -48,7 +48,7 @@ export async function composeWelcome(
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
-  const credentials = group.admission?.credentialsOf(group.self) ?? null;
+  const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);
   const members = current
@@ -99,8 +99,8 @@ function distinct(records: readonly Message[]): readonly Message[] {
   return [...new Map(records.map((one) => [one.id, messageOf(one)])).values()];
 }
 
-/** The records with which this peer could find its group again from an empty log. */
-export async function ownDirectory(
+/** The records that this peer needs to reconnect after losing its log, such as the relays and the mail keys. */
+export async function bootstrapRecordsOf(
   deps: Pick<WelcomeDeps, 'group' | 'history' | 'members'>,
   { commit, pending }: Pick<Scope, 'commit' | 'pending'>,
 ): Promise<readonly Message[]> {

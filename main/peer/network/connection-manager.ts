@@ -378,10 +378,10 @@ class ConnectionManager implements Connections {
 
   /** The authenticated remote peer with its credentials; null until both have arrived. */
   #authenticatedPeerOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
-    const theirs = hello?.group ?? null;
-    const group = this.#group?.id ?? theirs;
+    const remoteGroupId = hello?.group ?? null;
+    const group = this.#group?.id ?? remoteGroupId;
     if (credentials === null || group === null || knock === null || peer === null) return null;
-    return { peer, credentials, features: hello?.features ?? 0, knock, group, theirs };
+    return { peer, credentials, features: hello?.features ?? 0, knock, group, remoteGroupId };
   }
 
   /**
@@ -412,11 +412,16 @@ class ConnectionManager implements Connections {
   #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
     const versionMismatch = versionRefusal(this.#versions, hello.versions);
-    const [ours, theirs] = [this.#group?.id ?? null, hello.group];
-    if (versionMismatch !== null || ours === null || theirs === null || bytesEqual(ours, theirs)) {
+    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, hello.group];
+    if (
+      versionMismatch !== null ||
+      ownGroupId === null ||
+      remoteGroupId === null ||
+      bytesEqual(ownGroupId, remoteGroupId)
+    ) {
       return versionMismatch;
     }
-    return this.#options.forkRefusalFor(theirs);
+    return this.#options.forkRefusalFor(remoteGroupId);
   }
 
   /**
@@ -502,9 +507,10 @@ class ConnectionManager implements Connections {
    */
   #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#options;
-    const [ours, theirs] = [this.#group?.id ?? null, connection.hello?.group ?? null];
+    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to report that its group has forked.
-    if (ours !== null && theirs !== null && !bytesEqual(ours, theirs)) return 'yield';
+    if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
+      return 'yield';
     const hasOwnKey = self.identity.publicKey === peer.key;
     if (peer.id !== self.id && !hasOwnKey) return this.#options.admit(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';

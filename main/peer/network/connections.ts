@@ -77,7 +77,7 @@ export interface AuthenticatedPeer {
   /** The id of the group that the connection is for. */
   readonly group: Uint8Array;
   /** The group id in the other side's HELLO; null for a joining peer. */
-  readonly theirs: Uint8Array | null;
+  readonly remoteGroupId: Uint8Array | null;
 }
 
 /** A connection that was refused during its handshake, or later through {@link Connections.disconnect}. */

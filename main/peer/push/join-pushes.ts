@@ -52,7 +52,7 @@ export function createJoinPushes({
   }
 
   return {
-    source() {
+    cacheKey() {
       const subscription = chosenSubscription();
       return subscription && JSON.stringify([subscription, status.current().groupName]);
     },

@@ -128,7 +128,7 @@ export class PushSender implements Ringing {
     };
   }
 
-  read(letter: Letter): void {
+  onLetter(letter: Letter): void {
     if (letter.welcome === null) this.#addTextsOf(letter);
     if (letter.push !== undefined) this.#ringer.read(letter.push, now());
     this.#afterLetter();
@@ -151,7 +151,7 @@ export class PushSender implements Ringing {
     this.#poll(false);
   }
 
-  admitted(device: PeerKey, subscription: Subscription | undefined): void {
+  onAdmitted(device: PeerKey, subscription: Subscription | undefined): void {
     this.#ringer.admitted(device, now());
     if (subscription !== undefined) this.#subscribers.requested.set(device, subscription);
   }

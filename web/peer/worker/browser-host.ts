@@ -32,7 +32,7 @@ import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
-import { KeptDirectory } from './kept-directory.ts';
+import { BootstrapRecords } from './bootstrap-records.ts';
 import { LastScreenWriter } from './last-screen-writer.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
@@ -279,8 +279,9 @@ export class BrowserHost {
       : null;
     const pushTransport = forwarder === null ? null : forwardingTransport(forwarder);
     const peers = new SuspendablePeers(async (options, onEvent) => {
-      const directory = retention === 'membership' ? new KeptDirectory(tree, options.data) : null;
-      await directory?.restore();
+      const bootstrap =
+        retention === 'membership' ? new BootstrapRecords(tree, options.data) : null;
+      await bootstrap?.restore();
       const opened = await openPeer(
         {
           ...options,
@@ -297,7 +298,7 @@ export class BrowserHost {
         (event) => {
           const peer = this.#peers.get(options.data);
           if (event.kind === 'status' && peer !== undefined)
-            void directory?.update(peer, event.status);
+            void bootstrap?.update(peer, event.status);
           onEvent(event);
         },
       );

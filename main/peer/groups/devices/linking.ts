@@ -101,7 +101,7 @@ export class Linking {
   }
 
   /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
-  onRefused(link: string, { code, message }: FormError): void {
+  onOpenFailed(link: string, { code, message }: FormError): void {
     if (!isCopiedLink(link)) return;
     this.#notice = {
       kind: 'failed',

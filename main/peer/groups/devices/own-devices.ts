@@ -196,8 +196,8 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   /** A group has refused the join with this device link. */
-  onRefused(link: string, error: FormError): void {
-    this.#linked?.linking.onRefused(link, error);
+  onOpenFailed(link: string, error: FormError): void {
+    this.#linked?.linking.onOpenFailed(link, error);
   }
 
   onRemoved(ref: GroupRef): void {

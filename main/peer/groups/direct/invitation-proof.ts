@@ -22,7 +22,7 @@ export function proveInvitation(
   return { salt: hexOf(peer.direct.salt), sender };
 }
 
-/** The chat's id; null unless the invitation is proven. `author` has sent it in the group `via`. */
+/** The chat's id, if the note proves that `author`, its sender in the group `via`, has founded the chat; otherwise null. */
 export function provenChatOf(note: InvitationNote, via: string, author: PeerKey): string | null {
   const link = parseInvite(note.link);
   if (!link.ok) return null;

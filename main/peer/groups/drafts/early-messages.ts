@@ -2,32 +2,44 @@
  * The texts that the user writes before being admitted to a group. They start as `queued`. The peer turns those that fit into its
  * join request into greetings, and sends these itself.
  */
+import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { EarlyMessageStore } from '../../replica-host/commands/greetings.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-export class EarlyMessages implements EarlyMessageStore {
-  readonly #key: string;
-  readonly #store: SettingsStore;
-  readonly #onChanged: () => void;
+export interface EarlyMessagesOptions {
+  readonly store: SettingsStore;
+  readonly onChanged: () => void;
+  /** Lets a joining peer repeat its join request with the new text. */
+  readonly postGreetings: () => void;
+}
 
-  constructor(key: string, store: SettingsStore, onChanged: () => void) {
+export class EarlyMessages implements EarlyMessageStore {
+  readonly #options: EarlyMessagesOptions;
+  #key: string;
+
+  constructor(ref: GroupRef, options: EarlyMessagesOptions) {
+    this.#key = ref;
+    this.#options = options;
+  }
+
+  /** A join passes the group id in its invite, so that after a refusal the texts are sent by a join with another invite. */
+  storeUnder(key: string): void {
     this.#key = key;
-    this.#store = store;
-    this.#onChanged = onChanged;
   }
 
   read(): readonly EarlyMessage[] {
-    return this.#store.early(this.#key);
+    return this.#options.store.early(this.#key);
   }
 
   write(messages: readonly EarlyMessage[]): void {
-    this.#store.saveEarly(this.#key, messages);
-    this.#onChanged();
+    this.#options.store.saveEarly(this.#key, messages);
+    this.#options.onChanged();
   }
 
   add(text: string): void {
     this.write([...this.read(), { kind: 'queued', text }]);
+    this.#options.postGreetings();
   }
 
   /** A greeting can't be deleted, since a member may have it already. */

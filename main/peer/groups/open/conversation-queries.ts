@@ -19,7 +19,7 @@ export interface ConversationQueriesOptions {
   readonly conversation: Conversation;
   readonly files: GroupFiles;
   /** Group id, hex. */
-  readonly group: string;
+  readonly origin: string;
 }
 
 export class ConversationQueries implements QueryHandlers {
@@ -75,7 +75,7 @@ export class ConversationQueries implements QueryHandlers {
     title: string,
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
-    const { conversation, group, peer } = this.#options;
+    const { conversation, origin, peer } = this.#options;
     // A dummy search: only `isComplete` matters.
     const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
@@ -83,7 +83,7 @@ export class ConversationQueries implements QueryHandlers {
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
       title,
-      group,
+      group: origin,
       commit,
       onRead,
       topics,

@@ -1,7 +1,8 @@
-/** The parts of a group that exist only while it is open: the peer's commands, and the handlers of the requests that need a peer. */
+/** The parts of a group that exist only while it is open: its conversation, and the handlers of the requests that need a peer. */
 import type { PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
+import type { Conversation } from '../conversation.ts';
 import { ConversationQueries, type ConversationQueriesOptions } from './conversation-queries.ts';
 import { localised } from '../error-text.ts';
 import { GroupFiles } from './group-files.ts';
@@ -14,6 +15,7 @@ type OpenGroupOptions = Omit<ConversationQueriesOptions, 'files'> &
   KeyVerificationOptions;
 
 export class OpenGroup {
+  readonly conversation: Conversation;
   readonly files: GroupFiles;
   readonly invites: GroupInvites;
   readonly queries: ConversationQueries;
@@ -22,6 +24,7 @@ export class OpenGroup {
 
   constructor(options: OpenGroupOptions) {
     this.#peer = options.peer;
+    this.conversation = options.conversation;
     this.files = new GroupFiles(options.peer);
     this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
     this.queries = new ConversationQueries({ ...options, files: this.files });

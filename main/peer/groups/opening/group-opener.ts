@@ -17,15 +17,15 @@ import type { Entry } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
-import type { EarlyMessageStore } from '../../replica-host/commands/greetings.ts';
 import { forkDecisionOf, type ForkRequest } from '../../replica-host/membership/fork.ts';
 import { randomJoinerId } from '../../replica-host/membership/ids.ts';
 import type { LeaveMode, openPeer } from '../../assembly/peer.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { Conversation } from '../conversation.ts';
+import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
 import {
+  inviteGroupId,
   inviteHasRelays,
   type OpenParams,
   prefillOf,
@@ -45,11 +45,21 @@ export interface GroupOpenerOptions {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
-  /** The texts that the user has written for this invite's group before being admitted. */
-  readonly earlyMessagesFor: (invite: string) => EarlyMessageStore;
+  readonly earlyMessages: EarlyMessages;
+  /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
+  readonly createOpenGroup: (
+    attempt: Readonly<OpeningAttempt>,
+    peer: PeerHandle,
+    ready: PeerReadyEvent,
+    fail: (error: PeerError) => void,
+  ) => OpenGroup;
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
+  readonly onOpenFailed: () => void;
   /** Passed to each peer that is opened. */
-  readonly presence: NonNullable<Parameters<typeof openPeer>[0]['presence']>;
+  readonly presence: PresenceHooks;
 }
+
+export type PresenceHooks = NonNullable<Parameters<typeof openPeer>[0]['presence']>;
 
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
@@ -61,13 +71,6 @@ export interface GroupOpenerListener {
   readonly onStarted: (peer: PeerHandle) => void;
   /** The peer was opened on a fork that branches off after this sequence number. */
   readonly onForked: (after: Seq) => void;
-  /** The peer knows its group. Returns the objects that live as long as the attempt; `fail` ends the attempt. */
-  readonly onReady: (
-    attempt: Readonly<OpeningAttempt>,
-    peer: PeerHandle,
-    ready: PeerReadyEvent,
-    fail: (error: PeerError) => void,
-  ) => { readonly conversation: Conversation; readonly openGroup: OpenGroup };
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (
     attempt: Readonly<OpeningAttempt>,
@@ -80,8 +83,6 @@ export interface GroupOpenerListener {
   /** A non-fatal error, worded for the user. */
   readonly onWarning: (warning: PeerError) => void;
   readonly onPhase: (phase: GroupPhase) => void;
-  /** A new group could not be opened: see {@link GroupOpener.failure}. */
-  readonly onRefused: () => void;
   readonly onLeaving: (peer: PeerHandle) => void;
 }
 
@@ -102,8 +103,6 @@ export interface OpeningAttempt {
   started: Promise<unknown>;
   peer: PeerHandle | null;
   ready: PeerReadyEvent | null;
-  /** Set together with `openGroup` once the peer is ready. */
-  conversation: Conversation | null;
   openGroup: OpenGroup | null;
   /** A fatal error has been reported. */
   failed: boolean;
@@ -172,7 +171,6 @@ export class GroupOpener {
       started: Promise.resolve(),
       peer: null,
       ready: null,
-      conversation: null,
       openGroup: null,
       failed: false,
       isShown: false,
@@ -181,6 +179,9 @@ export class GroupOpener {
     };
     this.#attempt = attempt;
     this.#failure = null;
+    this.#options.earlyMessages.storeUnder(
+      inviteGroupId(this.prefill?.invite ?? null) ?? this.#ref,
+    );
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt);
@@ -196,13 +197,13 @@ export class GroupOpener {
   }
 
   /** Opens a stored group, after stopping its peer if that runs. */
-  async reopen(asked: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+  async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.stopPeer();
     const stored = this.#stored();
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
     if (this.#attempt !== null) return ok(null);
-    return this.open(reopenParams(stored, asked));
+    return this.open(reopenParams(stored, overrides));
   }
 
   /**
@@ -227,7 +228,7 @@ export class GroupOpener {
       Promise.all([
         openGroup?.files.discardFileImport(),
         peer.leave(how),
-        attempt.conversation?.close(),
+        openGroup?.conversation.close(),
       ]),
       LEAVE_MAX_MS,
     );
@@ -245,7 +246,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
-    const { earlyMessagesFor, store, log, openPeerHandle, presence } = this.#options;
+    const { earlyMessages, store, log, openPeerHandle, presence } = this.#options;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onPeerEvent(attempt, { kind: 'file', ...file });
@@ -265,7 +266,7 @@ export class GroupOpener {
         onHolders,
         presence,
         staysReadable: true,
-        ...(inviteLink !== null && { early: earlyMessagesFor(inviteLink) }),
+        ...(inviteLink !== null && attempt.params.isDevice !== true && { early: earlyMessages }),
         ...(fork && { fork }),
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
@@ -338,17 +339,17 @@ export class GroupOpener {
     if (error.code === 'BLOCKED') return;
     // A member has closed their app. The member list already shows who is offline.
     if (error.code === 'UNREACHABLE') return;
-    this.#reportError(error);
+    this.#reportWarning(error);
   }
 
-  #reportError(error: PeerError): void {
+  #reportWarning(error: PeerError): void {
     const payload = { ...error, message: warningText(error) };
     this.#listener.onWarning(payload);
   }
 
   #onWarningBeforeOpen({ joinProgress }: OpeningAttempt, error: PeerError): void {
     // Clock skew still matters once the group is open.
-    if (error.code === 'CLOCK') this.#reportError(error);
+    if (error.code === 'CLOCK') this.#reportWarning(error);
     if (joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
       this.#setPhase(joinProgress.phase);
   }
@@ -374,9 +375,9 @@ export class GroupOpener {
    * peer keeps its own messages, and the window keeps its content meanwhile.
    */
   async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
-    const { conversation, params, peer } = attempt;
+    const { openGroup, params, peer } = attempt;
     this.#options.log.info('another-id', { id: params.profile.id });
-    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
+    await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
     if (this.#attempt !== attempt) return ok(null);
     const profile = { ...params.profile, id, name: null };
     return this.open({ ...params, profile });
@@ -386,26 +387,30 @@ export class GroupOpener {
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { params } = attempt;
     const isCurrent = this.#attempt === attempt;
-    const known = this.#stored() !== null;
+    const isStored = this.#stored() !== null;
     if (isCurrent) {
       this.#options.log.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
-      if (known) this.#setPhase({ kind: 'ended', error });
+      if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     await this.#trackShutdown(this.#discard(attempt));
     const { host, port } = params.profile;
     const isPortInUse = error.code === 'PORT_IN_USE';
-    const free = isPortInUse ? await network.nextFreePort(host, port + 1) : null;
-    const asked = { byInvite: params.inviteLink !== null, withCode: params.code !== null, known };
-    const formError = formErrorFor(error, params.profile, asked, free);
-    if (isCurrent && !known) {
+    const freePort = isPortInUse ? await network.nextFreePort(host, port + 1) : null;
+    const context = {
+      byInvite: params.inviteLink !== null,
+      withCode: params.code !== null,
+      known: isStored,
+    };
+    const formError = formErrorFor(error, params.profile, context, freePort);
+    if (isCurrent && !isStored) {
       this.#phase = { kind: 'ended', error };
       this.#failure = {
         error: formError,
         prefill: prefillOf(params),
         deviceLink: params.isDevice === true ? params.inviteLink : null,
       };
-      this.#listener.onRefused();
+      this.#options.onOpenFailed();
     }
     return err(formError);
   }
@@ -415,25 +420,24 @@ export class GroupOpener {
     peer: PeerHandle,
     ready: PeerReadyEvent,
   ): Promise<void> {
-    const { group, host, id, key, port } = ready;
+    const { group: origin, host, id, key, port } = ready;
     // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
     // pending list.
-    await peer.latestInstance.greetings.stored();
+    await peer.latestInstance.greetings.whenStored();
     if (attempt !== this.#attempt || attempt.failed) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#stored();
-    if (stored !== null && stored.group !== group) {
+    if (stored !== null && stored.group !== origin) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.failed = true;
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
     const openedAt = wallNow();
-    const { openGroup, conversation } = this.#listener.onReady(attempt, peer, ready, (error) =>
+    attempt.openGroup = this.#options.createOpenGroup(attempt, peer, ready, (error) =>
       this.#onFatal(attempt, error),
     );
-    attempt.conversation = conversation;
-    attempt.openGroup = openGroup;
+    const { conversation } = attempt.openGroup;
     await conversation.begin(peer.latestInstance.history.pending());
     // A fork may have dropped the topic that was selected last.
     await conversation.show(
@@ -453,20 +457,20 @@ export class GroupOpener {
       }),
       ...self,
       ref: this.#ref,
-      group,
+      group: origin,
     });
-    this.#options.log.info('group-open', { group, id, port });
+    this.#options.log.info('group-open', { group: origin, id, port });
     const hasWaited =
       stored === null && this.#phase.kind === 'joining' && attempt.params.isDevice !== true;
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();
-    this.#setPhase({ kind: 'open', self, key, ...(person && { person }), group });
+    this.#setPhase({ kind: 'open', self, key, ...(person && { person }), group: origin });
     this.#listener.onOpened(attempt, peer, hasWaited);
   }
 
   #becomeEnded(): void {
-    void this.#attempt?.conversation?.close();
+    void this.#attempt?.openGroup?.conversation.close();
     this.#attempt = null;
     this.#setPhase({ kind: 'ended', error: null });
   }
@@ -477,9 +481,9 @@ export class GroupOpener {
   }
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
-  async #discard({ conversation, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
+  async #discard({ openGroup, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { store, log } = this.#options;
-    await withTimeout(Promise.all([peer?.close(), conversation?.close()]), LEAVE_MAX_MS);
+    await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
     if (this.#stored() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }
 }

@@ -85,7 +85,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       const ids = bookmarks.flatMap((one) => (one.group === group.ref ? [one.message] : []));
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(group, ids);
-      group.marks.removeBookmarks(erased);
+      group.overview.removeBookmarks(erased);
       for (const message of messages) found.set(`${group.ref} ${message.id}`, message);
     };
     await Promise.all(this.#options.manager.list().map(read));

@@ -79,9 +79,9 @@ export class RecoveryService {
     return null;
   }
 
-  onRefused(link: string): void {
+  onOpenFailed(link: string): void {
     if (this.isWaiting)
-      void this.#reconciler.command(async () => (await this.#restorer()).onRefused(link));
+      void this.#reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
   }
 
   makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {

@@ -71,7 +71,7 @@ export class Restorer {
   }
 
   /** A group has refused the join with this link. */
-  onRefused(link: string): void {
+  onOpenFailed(link: string): void {
     const { data } = this.#deps.store;
     for (const step of Object.values(data.restoring?.groups ?? {})) {
       if (step.isDone || step.invite !== inviteIn(link)) continue;

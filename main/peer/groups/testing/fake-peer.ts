@@ -110,7 +110,7 @@ export class FakePeer {
       direct: NOT_DIRECT,
       files: NO_FILES,
       mailbox: this.mailbox,
-      greetings: { stored: async () => {} },
+      greetings: { whenStored: async () => {} },
       decisionsFrom: () => NOTHING_DECIDED,
       clocks: NO_CLOCKS,
       sendPresence: (presence) => this.shown.push(presence),

@@ -53,8 +53,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
-    const group = this.#options.manager.get(ref);
-    group?.queueEarlyMessage(text);
+    this.#options.manager.get(ref)?.earlyMessages.add(text);
     this.#options.onEarlyMessagesChanged();
     this.sendEarlyMessages(ref);
     return null;
@@ -68,36 +67,36 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
   sendEarlyMessages(ref: GroupRef): void {
-    const group = this.#options.manager.get(ref);
-    if (group?.phase.kind !== 'open') return;
-    group.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
+    const session = this.#options.manager.get(ref);
+    if (session?.phase.kind !== 'open') return;
+    session.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
   }
 
   /** Persists a draft, even while its group is closing. */
-  saveDraft({ group, text, topic }: Args<'saveDraft'>): null {
-    const session = this.#options.manager.get(group);
+  saveDraft({ group: ref, text, topic }: Args<'saveDraft'>): null {
+    const session = this.#options.manager.get(ref);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
     session.presences.setTyping(text !== '');
-    this.#draftOf(group, topic).setText(text);
+    this.#draftOf(ref, topic).setText(text);
     this.#options.onDraftChanged();
     return null;
   }
 
-  returnToDraft({ group, text, topic }: Args<'returnToDraft'>): null {
-    if (this.#options.manager.get(group) !== null) this.#draftOf(group, topic).restoreUnsent(text);
+  returnToDraft({ group: ref, text, topic }: Args<'returnToDraft'>): null {
+    if (this.#options.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
     this.#options.onDraftChanged();
     return null;
   }
 
   /** Persists the draft's target: the message that it replies to or edits. */
-  saveDraftTarget({ draftTarget, group, topic }: Args<'saveDraftTarget'>): null {
-    const session = this.#options.manager.get(group);
+  saveDraftTarget({ draftTarget, group: ref, topic }: Args<'saveDraftTarget'>): null {
+    const session = this.#options.manager.get(ref);
     if (session === null) return null;
     session.presences.setTyping(
       draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
-    this.#options.store.saveDraftTarget(group, draftTarget, topic);
+    this.#options.store.saveDraftTarget(ref, draftTarget, topic);
     void dropDeletedEdits(this.#options.store, session);
     return null;
   }
@@ -109,11 +108,11 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** The draft state and the early messages that a group's card shows. */
   cardFieldsOf(
-    group: GroupSession,
+    session: GroupSession,
   ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
-    const early = group.phase.kind === 'open' ? [] : group.earlyMessages.read();
-    const earlyAuthor = group.opener.attempt?.params.profile.name ?? '';
-    return { ...this.#draftsOnCard(group.ref), ...(early.length > 0 && { early, earlyAuthor }) };
+    const early = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
+    const earlyAuthor = session.opener.prefill?.name ?? '';
+    return { ...this.#draftsOnCard(session.ref), ...(early.length > 0 && { early, earlyAuthor }) };
   }
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {

@@ -21,8 +21,8 @@ import {
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
   type MailboxHandlers,
-  MARK_REQUESTS,
-  type MarkHandlers,
+  OVERVIEW_STATE_REQUESTS,
+  type OverviewStateHandlers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   NEARBY_REQUESTS,
@@ -52,7 +52,7 @@ type GroupRequestHandlers = GroupHandlers & {
   readonly turnedAway: TurnedAwayHandlers;
   readonly readState: ReadStateHandlers;
   readonly mailbox: MailboxHandlers;
-  readonly marks: MarkHandlers;
+  readonly overview: OverviewStateHandlers;
   readonly open: OpenGroup | null;
 };
 
@@ -95,7 +95,7 @@ const ROUTES: readonly Route[] = [
   inGroup(REACHABILITY_REQUESTS, (group) => group.reachability),
   inGroup(TURNED_AWAY_REQUESTS, (group) => group.turnedAway),
   inGroup(READ_STATE_REQUESTS, (group) => group.readState),
-  inGroup(MARK_REQUESTS, (group) => group.marks),
+  inGroup(OVERVIEW_STATE_REQUESTS, (group) => group.overview),
   inGroup(MAILBOX_REQUESTS, (group) => group.mailbox),
   inOpenGroup(INVITE_REQUESTS, (open) => open.invites),
   inOpenGroup(SAFETY_NUMBER_REQUESTS, (open) => open.verification),

@@ -189,7 +189,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       return null;
     }
     const group = this.#options.store.groups().find((one) => one.group === named)?.ref ?? named;
-    if (group !== null) this.#options.manager.get(group)?.marks.onOpened();
+    if (group !== null) this.#options.manager.get(group)?.overview.onOpened();
     this.select(group);
     return null;
   }
@@ -293,7 +293,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       this.select(this.#options.manager.get(shown.group)?.ref ?? null);
   }
 
-  onRefused(group: GroupSession): void {
+  onOpenFailed(group: GroupSession): void {
     if (this.#selected === group.ref) this.startScreen.backToForm(group);
   }
 

@@ -55,7 +55,7 @@ export class InvitePreviewPoster {
   wake(): void {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
-    const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.source();
+    const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.cacheKey();
     const cacheKey = JSON.stringify([invites, description, pins, pushVersion]);
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { cacheKey, at: monotonicNow() };
@@ -89,10 +89,10 @@ export class InvitePreviewPoster {
     return this.#ownInvites.filter((one) => isInviteUsable(one, wall)).slice(-INVITES_MAX);
   }
 
-  /** The used-up invites whose preview may still have a join push. Their links don't show that they have ended. */
+  /** The used-up invites whose preview may still have a join push. A link shows its expiry, but not its remaining uses. */
   get #usedUp(): readonly OwnInvite[] {
     const { joinPushes, roster, state } = this.#deps;
-    if (roster.relays.length === 0 || joinPushes.source() === null) return [];
+    if (roster.relays.length === 0 || joinPushes.cacheKey() === null) return [];
     return this.#ownInvites.filter(
       ({ key, used, uses }) => key in state.invitePreviews && uses !== 0 && used >= uses,
     );
@@ -113,7 +113,7 @@ export class InvitePreviewPoster {
     const preview =
       invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
     if (preview === null) return;
-    const pushVersion = joinPushes.source();
+    const pushVersion = joinPushes.cacheKey();
     // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
     const digest = hexOf(
       hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),

@@ -89,7 +89,7 @@ export class Greetings {
   }
 
   /** Resolves once the submitted greetings are durable and have left the host's store, or are refused. */
-  async stored(): Promise<void> {
+  async whenStored(): Promise<void> {
     await this.#stored;
   }
 

@@ -157,7 +157,7 @@ export class MembershipCommands implements MembershipHandlers {
     const { group, identity, network } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
-    const [admission, listening] = [group.admission, network.listening];
+    const [admission, listening] = [group.admissionControl, network.listening];
     if (admission === null || listening === null)
       return err({
         ...CLOSED_BEFORE_STORED,

@@ -138,7 +138,7 @@ test.each([
   if (isOpen) open();
   add('a', 'b');
   told.length = 0;
-  const drained = own.drained();
+  const drained = own.whenDrained();
   expect(await isOver(drained)).toBe(false);
   own.rejectAll(closing);
   expect(told).toEqual(['refused NOT_READY for a', 'refused NOT_READY for b']);
@@ -147,11 +147,11 @@ test.each([
   expect(told).toHaveLength(2);
 });
 
-test('drained() resolves when the last message is durable, or at once if there is none', async () => {
-  expect(await isOver(own.drained())).toBe(true);
+test('whenDrained() resolves when the last message is durable, or at once if there is none', async () => {
+  expect(await isOver(own.whenDrained())).toBe(true);
   open();
   add('a', 'b');
-  const drained = own.drained();
+  const drained = own.whenDrained();
   store('a');
   expect(await isOver(drained)).toBe(false);
   store('b');
@@ -160,7 +160,7 @@ test('drained() resolves when the last message is durable, or at once if there i
 
 test('the outbox is drained when its last request is refused', async () => {
   add('a');
-  const drained = own.drained().then(() => 'drained');
+  const drained = own.whenDrained().then(() => 'drained');
   own.rejectQueued(closing);
   expect(await Promise.race([drained, new Promise((resolve) => void setImmediate(resolve))])).toBe(
     'drained',

@@ -141,7 +141,7 @@ export class Outbox {
   }
 
   /** Resolves once every request is durable or rejected. */
-  async drained(): Promise<void> {
+  async whenDrained(): Promise<void> {
     if (this.unstoredCount === 0) return;
     await new Promise<void>((resolve) => {
       this.#onDrained.push(resolve);

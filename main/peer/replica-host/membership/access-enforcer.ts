@@ -11,7 +11,7 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
 import type { StatusReporter } from '../runtime/status-reporter.ts';
-import { WAIT } from './admission-control.ts';
+import { WAIT } from './admission-refusals.ts';
 import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
 import type { Members } from './members.ts';
@@ -74,7 +74,7 @@ export class AccessEnforcer {
   }
 
   /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
-  checkAdmission(entry: Entry): void {
+  enforceAdmission(entry: Entry): void {
     const { group, lifecycle, members } = this.#deps;
     if (
       group.roster?.isFinalMember(group.self) === true &&
@@ -85,7 +85,7 @@ export class AccessEnforcer {
     }
     const isPresent = (who: PeerKey): boolean =>
       who === group.self || [...members.connected.values()].includes(who);
-    const failure = group.admission?.refusalForVoidAdmission(entry, isPresent) ?? null;
+    const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
@@ -142,7 +142,7 @@ export class AccessEnforcer {
       return;
     }
     for (const [id, key] of members.connected) {
-      const refusal = group.admission?.refusalIfRemoved(key) ?? null;
+      const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learners.enforce();
@@ -156,7 +156,7 @@ export class AccessEnforcer {
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   disconnectImpostors(): void {
     const { group, members } = this.#deps;
-    const impostors = group.admission?.takeImpostors(monotonicNow()) ?? [];
+    const impostors = group.admissionControl?.takeImpostors(monotonicNow()) ?? [];
     if (impostors.length === 0) return;
     for (const [id, key] of members.connected)
       if (impostors.includes(key)) this.#disconnect(id, WAIT);

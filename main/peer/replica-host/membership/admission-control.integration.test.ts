@@ -30,7 +30,7 @@ function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
     commitIndex: () => 1,
     hasQuorum: () => now.hasQuorum,
     isCatchingUp: () => now.isCatchingUp,
-    isRefused: () => false,
+    wouldBeRefused: () => false,
     writeRecord: () => Promise.resolve(false),
     onRefused: () => undefined,
   });
@@ -40,7 +40,7 @@ function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
 /** A peer that claims to have been admitted with this invite. */
 async function comes(
   control: AdmissionControl,
-  { ticket, voucher, theirs = testGroup.id }: Coming,
+  { ticket, voucher, remoteGroupId = testGroup.id }: Coming,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
   const admission = admissionFromTicket(ticket, key);
@@ -51,7 +51,13 @@ async function comes(
     ...(message && { voucher: message }),
   };
   const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
-  const refusal = await control.authorise({ peer, credentials, knock: group, group, theirs });
+  const refusal = await control.authorise({
+    peer,
+    credentials,
+    knock: group,
+    group,
+    remoteGroupId,
+  });
   return { admission, refusal };
 }
 
@@ -59,7 +65,7 @@ interface Coming {
   readonly ticket: Ticket;
   /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
-  readonly theirs?: Uint8Array;
+  readonly remoteGroupId?: Uint8Array;
 }
 
 /** The founder's admission record with this timestamp. */
@@ -115,13 +121,13 @@ test('an expired invite admits only peers with a member’s admission record fro
 
 test('a peer from before a fork learns of the fork only if it was admitted', async () => {
   const control = doorIn({ hasQuorum: true, isCatchingUp: false });
-  const theirs = new Uint8Array(16).fill(3);
-  const inTime = await comes(control, { ticket: ticketBy(founder), theirs });
+  const remoteGroupId = new Uint8Array(16).fill(3);
+  const inTime = await comes(control, { ticket: ticketBy(founder), remoteGroupId });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
   expect(control.roster.isMember(inTime.admission.who)).toBe(false);
   const stranger = createIdentity();
-  const { refusal } = await comes(control, { ticket: ticketBy(stranger), theirs });
+  const { refusal } = await comes(control, { ticket: ticketBy(stranger), remoteGroupId });
   expect(refusal?.code).toBe('NOT_INVITED');
 });
 
@@ -162,7 +168,7 @@ test('a long invite chain is not verified', async () => {
       seq: 0,
       inviteChain: way.slice(0, length),
     } as const;
-    return control.authorise({ peer, credentials, knock: group, group, theirs: group });
+    return control.authorise({ peer, credentials, knock: group, group, remoteGroupId: group });
   };
   expect(await outcomeOf(16)).toBeNull();
   expect((await outcomeOf(17))?.code).toBe('WAIT');

@@ -16,7 +16,7 @@ import {
   encodeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { BROWSER_POLICY, LEARNER } from '../../../../shared/record/record-types.ts';
+import { LEARNER } from '../../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
@@ -30,9 +30,10 @@ import {
   encodeCredentials,
   verifyInviteChain,
 } from '../../network/connection/credentials.ts';
-import type { AuthenticatedPeer, Refusal, RefusalCode } from '../../network/connections.ts';
+import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
+import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
 
@@ -71,50 +72,12 @@ export interface AdmissionDeps {
   readonly hasQuorum: () => boolean;
   readonly isCatchingUp: () => boolean;
   /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
-  readonly isRefused: (peer: ConnectedPeer) => boolean;
-  /** Writes a record; resolves once it is durable, with false if it was refused. */
+  readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
+  /** Writes a record; resolves once it is durable, with false if it was rejected. */
   readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
   /** A joining peer was refused on its connection; `name` is from its HELLO. */
   readonly onRefused: (admission: Admission, name: string) => void;
 }
-
-/** A temporary refusal: an honest peer retries, and is accepted once its admission has arrived. */
-export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
-
-/**
- * The refusal of a browser. It uses NOT_INVITED, which older apps know. The evidence is only a marker, which the
- * refused peer reports but does not trust.
- */
-export const NO_BROWSERS: Refusal = {
-  code: 'NOT_INVITED',
-  message: 'an admin has forbidden browsers',
-  evidence: Uint8Array.of(BROWSER_POLICY),
-};
-
-export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
-  return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
-}
-
-const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> = {
-  invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },
-  'inviter-removed': {
-    code: 'NOT_INVITED',
-    message: 'an admin has removed the member who made the invite',
-  },
-  unknown: {
-    code: 'NOT_INVITED',
-    message: 'the member who made the invite does not belong to the group',
-  },
-  expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
-  revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
-  used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
-  removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
-};
-
-const NOT_INVITED: Refusal = {
-  code: 'NOT_INVITED',
-  message: 'this peer has no proof of admission',
-};
 
 export class AdmissionControl {
   readonly joinCodes = new JoinCodeIssuer();
@@ -150,20 +113,20 @@ export class AdmissionControl {
   }
 
   /**
-   * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `theirs` and the same history. Null if the
+   * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `remoteGroupId` and the same history. Null if the
    * other side has to make the offer.
    */
-  forkRefusalFor(theirs: Uint8Array): Refusal | null {
+  forkRefusalFor(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
-    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, theirs)) === true;
+    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, remoteGroupId)) === true;
     // If both sides have forked, the one with the lower group id makes the offer.
-    const hasLowerId = roots.fork !== null && compareBytes(id, theirs) < 0;
+    const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
     if (!isFormer && !hasLowerId) return null;
     const message = 'the group has forked without this peer, which may join the fork';
     return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
   }
 
-  /** The fork's roots and its creator's credentials: a member that was offline may lack the creator's admission. */
+  /** The fork's roots and its maker's credentials: a member that was offline may lack the maker's admission. */
   forkEvidence(): Uint8Array {
     const { roots } = this.#group;
     const credentials = roots.fork === null ? null : this.credentialsOf(roots.fork.by);
@@ -203,19 +166,19 @@ export class AdmissionControl {
 
   /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
   async authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
-    const { credentials, peer, theirs } = remote;
+    const { credentials, peer, remoteGroupId } = remote;
     const { key } = peer;
     const removed = this.refusalIfRemoved(key);
     if (removed !== null || this.#roster.isFinalMember(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
       // A peer that has to reconnect with another id must not use up its invite now.
-      const needsAnotherId = admission !== null && this.#deps.isRefused(peer);
+      const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
       if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;
-    const isOtherFork = theirs !== null && !bytesEqual(theirs, this.#group.id);
+    const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
     // The roster has every admission up to the commit index, so such a claim is false.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
     if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
@@ -255,7 +218,7 @@ export class AdmissionControl {
   }
 
   /**
-   * The unverified end of an invite chain: it starts at the last invite whose creator may admit peers according to the roster.
+   * The unverified end of an invite chain: it starts at the last invite whose maker may admit peers according to the roster.
    * Empty if there is no such invite.
    */
   #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {

@@ -26,7 +26,7 @@ export class ForkOffers {
     this.#deps = deps;
   }
 
-  disconnected(key: PeerKey): void {
+  onDisconnected(key: PeerKey): void {
     this.#disconnectedAt.set(key, monotonicNow());
   }
 
@@ -37,10 +37,10 @@ export class ForkOffers {
 
   /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
   receive(evidence: Uint8Array): void {
-    const { admission, current } = this.#deps.group;
+    const { admissionControl, current } = this.#deps.group;
     if (current === null) return;
     const fork = forkIn(current, evidence)?.roots.fork;
-    if (!fork || admission?.isForkByMember(fork.by, evidence) !== true) return;
+    if (!fork || admissionControl?.isForkByMember(fork.by, evidence) !== true) return;
     const { by, from } = fork;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();

@@ -34,7 +34,8 @@ import type { LogStore } from '../../storage/log-store.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { CoreRunner } from '../runtime/core-runner.ts';
-import { AdmissionControl, NO_BROWSERS, type ReadonlyRoster } from './admission-control.ts';
+import { NO_BROWSERS } from './admission-refusals.ts';
+import { AdmissionControl, type ReadonlyRoster } from './admission-control.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 import { TurnedAwayLog } from './turned-away-log.ts';
@@ -74,7 +75,7 @@ export class GroupState {
   readonly #deps: GroupStateDeps;
   #current: Group | null = null;
   #roster: Roster | undefined;
-  #admission: AdmissionControl | null = null;
+  #admissionControl: AdmissionControl | null = null;
   #signatures: RecordVerifier | null = null;
   #firstEntryHash: Uint8Array | null = null;
   /** Null for a founder. */
@@ -96,8 +97,8 @@ export class GroupState {
     return this.#current;
   }
 
-  get admission(): AdmissionControl | null {
-    return this.#admission;
+  get admissionControl(): AdmissionControl | null {
+    return this.#admissionControl;
   }
 
   get roster(): ReadonlyRoster | undefined {
@@ -229,12 +230,12 @@ export class GroupState {
     const { roots } = group;
     const checks = { isSigned: this.isSigned, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
-    this.#admission = new AdmissionControl(group, {
+    this.#admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
       commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => core.replica?.status().progress !== null,
-      isRefused: (peer) => this.refusalFor(peer) !== null,
+      wouldBeRefused: (peer) => this.refusalFor(peer) !== null,
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
@@ -264,17 +265,17 @@ export class GroupState {
 
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
   knockKeys(): Promise<readonly Uint8Array[]> {
-    const admission = this.#admission;
+    const admission = this.#admissionControl;
     return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.knockKeys());
   }
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
-    if (this.#admission === null) {
+    if (this.#admissionControl === null) {
       this.#joinCredentials = this.#deps.invite.credentials(knock);
       return this.#joinCredentials;
     }
-    const credentials = this.#admission.credentialsOf(this.self) ?? this.#joinCredentials;
+    const credentials = this.#admissionControl.credentialsOf(this.self) ?? this.#joinCredentials;
     return must(credentials, 'a member has founded the group, or has joined with credentials');
   }
 
@@ -283,9 +284,11 @@ export class GroupState {
     const { features = 0, peer } = remote;
     this.#trackOutdated(peer.key, features);
     const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
-    if (ban !== null) return Promise.resolve(this.#admission?.refusalIfRemoved(peer.key) ?? ban);
+    if (ban !== null)
+      return Promise.resolve(this.#admissionControl?.refusalIfRemoved(peer.key) ?? ban);
     return (
-      this.#admission?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote))
+      this.#admissionControl?.authorise(remote) ??
+      Promise.resolve(this.#deps.invite.authorise(remote))
     );
   }
 
@@ -295,7 +298,7 @@ export class GroupState {
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
-    if (!isOld || this.#admission?.requiresMultiDevice !== true) {
+    if (!isOld || this.#admissionControl?.requiresMultiDevice !== true) {
       this.#outdated.delete(key);
       return;
     }
@@ -305,6 +308,6 @@ export class GroupState {
   }
 
   hasMembershipProof(remote: AuthenticatedPeer): boolean {
-    return (this.#admission ?? this.#deps.invite).hasMembershipProof(remote);
+    return (this.#admissionControl ?? this.#deps.invite).hasMembershipProof(remote);
   }
 }

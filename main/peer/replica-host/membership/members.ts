@@ -231,7 +231,7 @@ export class Members {
 
   /** Call in log order. Returns what the entry may have changed. */
   applyFinal(entry: Entry): 'roster' | 'profile' | null {
-    const { admission, mutableRoster: roster } = this.#deps.group;
+    const { admissionControl, mutableRoster: roster } = this.#deps.group;
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
       return this.#profile.trackVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
@@ -245,7 +245,7 @@ export class Members {
     if (this.#deps.group.learners.applyFinal(entry)) return 'profile';
     const isRenamed = this.#profile.applyFinal(entry);
     if (roster?.applyFinal(entry) === true) {
-      admission?.onFinal(entry);
+      admissionControl?.onFinal(entry);
       return 'roster';
     }
     return isRenamed || isMail ? 'profile' : null;

@@ -53,7 +53,7 @@ describe('the limits of the exchange', () => {
       },
       source: { select },
     });
-    exchange.connected({ id: 2, key: keyOf(2) }, features);
+    exchange.onConnected({ id: 2, key: keyOf(2) }, features);
     const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));
     return { addUnlessLogged, exchange, select, sent, take };
   }

@@ -59,7 +59,7 @@ export class RecentExchange {
     this.#deps = deps;
   }
 
-  connected({ id, key }: ConnectedPeer, features: Features): void {
+  onConnected({ id, key }: ConnectedPeer, features: Features): void {
     if (hasFeature(features, FEATURE.recent)) this.#partners.set(id, { key, expectedBytes: 0 });
     else this.#partners.delete(id);
   }

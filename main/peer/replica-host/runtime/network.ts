@@ -203,7 +203,8 @@ export class PeerNetwork {
         keys: () => group.knockKeys(),
         credentials: (knock) => group.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
-        forkRefusalFor: (theirs) => group.admission?.forkRefusalFor(theirs) ?? null,
+        forkRefusalFor: (remoteGroupId) =>
+          group.admissionControl?.forkRefusalFor(remoteGroupId) ?? null,
         authorise: (remote) => group.authorise(remote),
         hasMembershipProof: (remote) => group.hasMembershipProof(remote),
         promised: () => core.durablePromise,

@@ -7,7 +7,7 @@ import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts'
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
-import { isBrowserBanRefusal } from '../membership/admission-control.ts';
+import { isBrowserBanRefusal } from '../membership/admission-refusals.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';
 import type { CheckedOptions } from '../peer-options.ts';
@@ -67,7 +67,7 @@ export type JoinStage =
   /** In no voter set that this peer knows. */
   | 'joining'
   /** In an uncommitted voter set, or a recorded learner. */
-  | 'listed'
+  | 'unbound'
   /** A committed voter set has bound its id to its key. */
   | 'bound';
 
@@ -229,8 +229,8 @@ export class Refusals {
   #joinStage(): JoinStage {
     if (this.#deps.group.isBound) return 'bound';
     const { key, members } = this.#deps.status.current();
-    if (this.#deps.group.learners.isFinal(key)) return 'listed';
-    return members.find((member) => member.key === key)?.voter === true ? 'listed' : 'joining';
+    if (this.#deps.group.learners.isFinal(key)) return 'unbound';
+    return members.find((member) => member.key === key)?.voter === true ? 'unbound' : 'joining';
   }
 
   /** Bounded, since any holder of an invite can connect under any number of names. */

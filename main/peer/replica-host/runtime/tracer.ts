@@ -33,7 +33,7 @@ interface Watched {
   /** A function, because the id may change until it is bound. */
   readonly self: () => Member;
   /** Adds the members' newest names. */
-  readonly namesOf: (status: ReplicaStatus) => PeerStatus;
+  readonly extendStatus: (status: ReplicaStatus) => PeerStatus;
   readonly onTrace: PeerTraceListener;
 }
 
@@ -101,7 +101,7 @@ export class Tracer {
     status: ReplicaStatus,
     now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
   ): readonly ReportedTraceEvent[] {
-    const { members } = this.#watched.namesOf(status);
+    const { members } = this.#watched.extendStatus(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);
     if (text === this.#members) return [];

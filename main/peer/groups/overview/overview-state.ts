@@ -1,17 +1,17 @@
 /**
- * The user's private marks in one group: pinned, archived, marked as unread, and bookmarks. They live in the settings
+ * Whether the user has pinned or archived one group or marked it as unread, and its bookmarks. These live in the settings
  * store, and no other member learns of them.
  */
 import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import { BOOKMARKS_MAX } from '../../../../shared/ipc/overview.ts';
-import type { GroupArgs, MarkHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs, OverviewStateHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
 import { wallNow } from '../../clock.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
-export interface GroupMarksOptions {
+export interface OverviewStateOptions {
   readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupNow'>;
   readonly markAllRead: () => void;
   readonly emit: (event: GroupEvent) => void;
@@ -19,11 +19,11 @@ export interface GroupMarksOptions {
   readonly onCardChanged: () => void;
 }
 
-export class GroupMarks implements MarkHandlers {
+export class OverviewState implements OverviewStateHandlers {
   readonly #ref: GroupRef;
-  readonly #options: GroupMarksOptions;
+  readonly #options: OverviewStateOptions;
 
-  constructor(ref: GroupRef, options: GroupMarksOptions) {
+  constructor(ref: GroupRef, options: OverviewStateOptions) {
     this.#ref = ref;
     this.#options = options;
   }

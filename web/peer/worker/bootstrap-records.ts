@@ -1,5 +1,5 @@
 /**
- * Persists the group's directory records, which hold its relays and the members' mail keys, next to the membership. If the log is
+ * Persists the records that hold the group's relays and the members' mail keys, next to the membership. If the log is
  * only in memory, each start would otherwise lack them, and a browser peer on the static site could reach nobody.
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
@@ -8,7 +8,7 @@ import type { PeerStatus } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 
-export class KeptDirectory {
+export class BootstrapRecords {
   readonly #tree: Pick<FileTree, 'get' | 'set'>;
   readonly #folder: string;
   readonly #path: string;
@@ -38,7 +38,7 @@ export class KeptDirectory {
     ]);
     if (fingerprint === this.#fingerprint) return;
     this.#fingerprint = fingerprint;
-    const records = await peer.mailbox.directoryRecords();
+    const records = await peer.mailbox.bootstrapRecords();
     // A peer that has closed meanwhile reads nothing, and its folder may be gone.
     const isCurrent = fingerprint === this.#fingerprint && this.#tree.get(this.#folder) !== null;
     if (!isCurrent || records.length === 0) return;
