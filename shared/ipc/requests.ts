@@ -162,7 +162,7 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** The user's private marks on a group and its messages; handled by main/peer/groups/overview/overview-state.ts. */
+/** Pinning, archiving and bookmarks; handled by main/peer/groups/overview/overview-state.ts. */
 export const OVERVIEW_STATE_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),

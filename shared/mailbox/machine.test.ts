@@ -348,8 +348,19 @@ test.each([
   [
     '15 days, and a connection',
     [15],
-    ({ machine, now }) => machine.heartbeat(ben.member.key, 0, now),
+    ({ machine, plan }) => {
+      for (const absent of [[], [ben]]) {
+        machine.group = { ...machine.group, absent };
+        plan();
+      }
+    },
     false,
+  ],
+  [
+    '15 days, and another’s request',
+    [15],
+    ({ hear, now }) => hear({ sentAt: now.wall + 1, receipt: { wantsRefill: true } }),
+    true,
   ],
   ['15 days, and a silent week', [15, 8], () => undefined, false],
 ])('the warning of expired mail after an absence of %s', (_, absences, happens, isShown) => {

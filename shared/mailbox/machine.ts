@@ -201,7 +201,9 @@ export class MailMachine {
     Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
     known.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
-    if (sentAt > state.returnedAt) state.returnedAt = 0;
+    // Another returning device's bare request for a refill is no answer.
+    const isAnswer = !wantsRefill || recordsIn(letter).length > 0;
+    if (isAnswer && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) known.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
@@ -267,8 +269,6 @@ export class MailMachine {
     const known = correspondentOf(this.#state, key, commit);
     const seen = Math.max(known.seen, commit);
     Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
-    this.#lastContactAt = wall;
-    this.#state.returnedAt = 0;
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
@@ -290,6 +290,8 @@ export class MailMachine {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);
     if (relays.some((one) => one.state === 'read')) this.#detectAbsence(now);
+    const hasConnection = group.absent.length < group.devices.length - 1;
+    if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
     if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
     if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
     const { mailedTo, toldTo } = this.#reading;

@@ -1,21 +1,24 @@
 /** Warns a user who was away for longer than the relays keep mail. Nothing else shows the gap, since no later message need refer to it. */
 import { History } from 'lucide-react';
-import { useState } from 'react';
+import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { Banner } from '../shell/banner.tsx';
 
+/** An absence concerns all groups, so one dismissal does too, until the next start. */
+const useIsDismissed = create(() => false);
+
 export function ExpiredMailNotice() {
   const mayLackMail = useChat(({ status }) => status?.mailbox?.mayLackExpiredMail === true);
-  const [isDismissed, setDismissed] = useState(false);
+  const isDismissed = useIsDismissed();
   if (!mayLackMail || isDismissed) return null;
   return (
     <Banner kind="expired-mail">
       <div className="notice notice-news" role="status">
         <History size={16} aria-hidden />
         <p>{t.mailbox.expired}</p>
-        <DismissButton onClick={() => setDismissed(true)} />
+        <DismissButton onClick={() => useIsDismissed.setState(true)} />
       </div>
     </Banner>
   );

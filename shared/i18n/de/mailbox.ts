@@ -133,7 +133,7 @@ export const mailbox = {
       },
     },
     expired:
-      'Du warst über zwei Wochen weg. Was du verpasst hast, kommt, wenn ein Mitglied Lockstep öffnet.',
+      'Nachrichten warten zwei Wochen. Falls du ältere verpasst hast, kommen sie, wenn ein Mitglied Lockstep öffnet.',
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',
   },
 } satisfies typeof texts;

@@ -134,7 +134,7 @@ export const mailbox = {
       },
     },
     expired:
-      'You were away for over two weeks. Anything you missed arrives when a member opens Lockstep.',
+      'Messages wait for two weeks. Any older ones that you missed arrive when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',
   },
 };

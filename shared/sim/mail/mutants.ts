@@ -49,7 +49,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'removals-are-not-counted': {
     file: '../mailbox/deliveries.ts',
-    find: '!BOOKKEEPING.has(recordTypeOf(body))',
+    find: "!hasTrait(recordTypeOf(body), 'bookkeeping')",
     replace: 'body[0] < 64',
   },
   'every-device-reads-the-current-relays': {

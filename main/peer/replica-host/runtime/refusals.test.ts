@@ -61,7 +61,7 @@ describe('fatalErrorFor', () => {
     ],
     ['the id is taken, as a member', refused('ID_TAKEN', { proven: true }), 'bound', null],
     ['nobody knows whose the id is', refused('ID_CLASH', { proven: true }), 'joining', 'ID_TAKEN'],
-    ['the same, for one on a list', refused('ID_CLASH', { proven: true }), 'unbound', null],
+    ['the same, for an unbound voter', refused('ID_CLASH', { proven: true }), 'unbound', null],
     ['it is bound elsewhere, though', refused('ID_TAKEN', { proven: true }), 'unbound', 'ID_TAKEN'],
     [
       'a member refuses the invite',
