@@ -126,8 +126,15 @@ test(
     await replayed.waitFor();
     await replay.keyboard.press('End');
     await replayed.getByText(wrote('Ben', 'after')).waitFor();
-    // The lab keeps running meanwhile.
-    expect((await story.innerText()).startsWith(await replayed.innerText())).toBe(true);
+    // The lab starts at its first message and keeps running, whereas the recording also has the set-up, and so other times.
+    const [live, recorded] = await Promise.all(
+      [story, replayed].map(async (list) =>
+        (await list.innerText()).replaceAll(/^[\d.]+\ss$/gm, '').trim(),
+      ),
+    );
+    const [inLive, inRecorded] = [live, recorded].map((text) => text.indexOf(t.sight.said.lunch));
+    expect(inLive).toBeLessThan(inRecorded / 2);
+    expect(live.slice(inLive).startsWith(recorded.slice(inRecorded))).toBe(true);
     expect(await replay.locator('.verdict').innerText()).toContain(protocol.verdict.counts(3, 0));
     await replay.close();
 

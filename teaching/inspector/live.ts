@@ -1,15 +1,16 @@
 /** The inspector's state: a growing timeline and the playhead, which follows the present until the user seeks back. */
 import { createStore } from 'zustand/vanilla';
 import { DEFAULT_PLAYBACK_SPEED, playbackRateAt } from '../playground/run/playback-speed.ts';
+import type { InspectorView } from '../../shared/ipc/inspector.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { TraceEvent } from '../../shared/trace/events.ts';
+import { CONTROL_RECORD_SYMBOLS, type TraceEvent } from '../../shared/trace/events.ts';
 import { TraceTimeline, partitionPoint } from '../../shared/trace/timeline.ts';
 
 export interface InspectorState {
   readonly timeline: TraceTimeline;
   /** Changes whenever the timeline, which is mutated in place, grows. */
   readonly version: number;
-  /** Time of the first event. */
+  /** Time of the first event that is shown. */
   readonly since: number;
   readonly at: number;
   /** The playhead follows the present. */
@@ -24,8 +25,12 @@ export class InspectorSession {
   readonly store;
   /** A recording is played back; it has no present to follow. */
   readonly #isRecording: boolean;
+  /** A lab's diagram restarts at the first message, without the founding and the joins, unless the user has acted before. */
+  #skipsSetUp: boolean;
 
-  constructor(isRecording: boolean) {
+  constructor(kind: InspectorView['kind']) {
+    const isRecording = kind === 'recording';
+    this.#skipsSetUp = kind === 'lab';
     this.#isRecording = isRecording;
     const timeline = new TraceTimeline();
     this.store = createStore<InspectorState>(() => ({
@@ -46,6 +51,10 @@ export class InspectorSession {
     let first = since;
     for (const fact of facts) {
       if (timeline.version === 0) first = fact.at;
+      if (this.#skipsSetUp && isUserMessage(fact)) {
+        this.#skipsSetUp = false;
+        if (isFollowing) first = fact.at;
+      }
       timeline.see(fact);
     }
     const now = isAtEnd ? timeline.until : version === 0 ? first : at;
@@ -60,6 +69,7 @@ export class InspectorSession {
   };
 
   follow(): void {
+    this.#skipsSetUp = false;
     const { timeline } = this.store.getState();
     const isFollowing = !this.#isRecording;
     this.store.setState({ at: timeline.until, isFollowing, picked: null });
@@ -97,4 +107,10 @@ export class InspectorSession {
   readonly pick = (picked: number): void => {
     this.store.setState({ picked, isFollowing: false });
   };
+}
+
+function isUserMessage(fact: TraceEvent): boolean {
+  return (
+    fact.kind === 'writes' && !Object.values<string>(CONTROL_RECORD_SYMBOLS).includes(fact.text)
+  );
 }

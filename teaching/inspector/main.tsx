@@ -18,7 +18,7 @@ const { lockstepInspector } = window as { readonly lockstepInspector?: Inspector
 const bridge = must(lockstepInspector, 'the bridge to the main process');
 const view = await bridge.getView();
 setTeachingLanguage(view.language);
-const live = new InspectorSession(view.kind === 'recording');
+const live = new InspectorSession(view.kind);
 live.see(view.facts);
 if (view.recording !== null) void replay(view.recording, live.see);
 if (view.message !== null) live.choose(view.message);
