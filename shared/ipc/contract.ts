@@ -334,6 +334,7 @@ export type GroupPhase =
         readonly by: string;
         readonly to: string;
         readonly until?: number;
+        readonly people?: InvitePeople;
       };
       readonly notice: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
@@ -347,6 +348,7 @@ export type GroupPhase =
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
       readonly preview?: InvitePreview;
+      readonly hasNotifiedMember?: true;
     }
   | {
       readonly kind: 'open';

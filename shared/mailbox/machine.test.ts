@@ -372,3 +372,16 @@ test.each([
   happens(device);
   expect(device.machine.mayLackExpiredMail(device.now.wall)).toBe(isShown);
 });
+
+test.each([
+  ['nothing more', {}, false],
+  ['a longer log', { commit: 3 }, true],
+  ['another message', { heads: [{ author: ben.member.key, first: null, last: idOf(7) }] }, true],
+  ['a request for a refill', { wantsRefill: true }, true],
+])('the warning of expired mail, when a waiting receipt has %s', (_, receipt, isShown) => {
+  const { hear, machine, now, plan } = adaWith();
+  now.wall += 20 * DAY_MS;
+  hear({ sentAt: now.wall - 5 * DAY_MS, receipt });
+  plan();
+  expect(machine.mayLackExpiredMail(now.wall)).toBe(isShown);
+});

@@ -290,6 +290,7 @@ export class MailMachine {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);
     if (relays.some((one) => one.state === 'read')) this.#detectAbsence(now);
+    if (state.returnedAt > 0 && this.#hasCaughtUp(situation)) state.returnedAt = 0;
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
     if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
@@ -300,6 +301,21 @@ export class MailMachine {
     const needs = new Needs(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner({ state, group, needs, pacing, subscriptions }, situation).decide();
+  }
+
+  /** Whether this device has all that the unexpired receipts acknowledge, one of which is from a device that asks for nothing. */
+  #hasCaughtUp({ committed, now, pending }: Situation): boolean {
+    const receipts = this.group.absent
+      .map((device) => this.#known(device))
+      .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
+    const held = new Set([...committed, ...pending.map(({ id }) => id)]);
+    return (
+      receipts.some(({ letterAt, missedUpTo }) => missedUpTo < letterAt) &&
+      receipts.every(
+        ({ commit, heads }) =>
+          commit <= this.group.commit && heads.every(({ last }) => held.has(last)),
+      )
+    );
   }
 
   #detectAbsence({ wall }: Now): void {

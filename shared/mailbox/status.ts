@@ -66,12 +66,16 @@ export interface MailboxStatus {
   readonly historyFraction?: number;
   /** Since when this peer has had no quorum, across restarts, milliseconds since 1970. Absent while it has one. */
   readonly withoutQuorumSince?: number;
-  /** This device was away for longer than the relays keep mail, and no member has posted or connected since its return. */
+  /** The mail that was waiting at this peer's start has not been applied yet. */
+  readonly isFetching?: true;
+  /** This device was away for longer than the relays keep mail, and nothing shows yet that it has caught up. */
   readonly mayLackExpiredMail?: true;
   /** A member's phone has no push forwarder, so only a computer can send the push notifications for that phone's messages. */
   readonly phonesNeedComputer?: true;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
+  /** While `joining`: a push service has accepted the join push for a member's phone. */
+  readonly hasNotifiedMember?: true;
   /** While `joining`: a read of the relays in this run has brought no welcome. */
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */

@@ -144,7 +144,7 @@ export class LetterComposer {
     given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'ringDuty'>,
   ): Promise<Decision> {
     const { detached, roster, state, store } = this.#deps;
-    const heads = (pending.length === 0 ? [] : roster.absent)
+    const heads = (pending.length === 0 && state.data.returnedAt === 0 ? [] : roster.absent)
       .flatMap(({ member }) => state.data.members[member.key]?.heads ?? [])
       .flatMap(({ first, last }) => [last, first ?? last]);
     const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));

@@ -117,7 +117,9 @@ export class MailJoiner {
     const { joinPush } = this.previewReader;
     if (!this.#maySendJoinPush || joinPush === null) return;
     await (this.#pushing ??= joinPushes.ring(joinPush).then((hasRung) => {
-      if (hasRung && !this.#abort.signal.aborted) state.updateJoin({ hasRung });
+      if (!hasRung || this.#abort.signal.aborted) return;
+      state.updateJoin({ hasRung });
+      this.#deps.onChange();
     }));
   }
 

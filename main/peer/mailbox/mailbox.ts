@@ -52,6 +52,8 @@ export class Mailbox {
   #isSwitching = false;
   #readTimer: Timer | null = null;
   #pushSubscription: Subscription | null | undefined;
+  /** See `MailboxStatus.isFetching`. */
+  #isFetching = false;
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #isClosed = false;
@@ -203,9 +205,10 @@ export class Mailbox {
     if (invite !== null && inviteRelays.length > 0)
       state.beginJoin(invite.ticket.invite.key, inviteRelays);
     else if (mayBeJoining) state.rewind(wallNow());
+    this.#isFetching = this.isOn && this.#takesPart;
     this.#report();
     void this.#startOrStop();
-    if (!this.isOn || !this.#takesPart) return false;
+    if (!this.#isFetching) return false;
     this.#readTimer = setTimeout(() => this.#onRead(), BACKLOG_MS);
     return true;
   }
@@ -359,7 +362,12 @@ export class Mailbox {
       state,
       subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
-      onRead: () => this.#onRead(),
+      onRead: () => {
+        this.#onRead();
+        if (!this.#isFetching) return;
+        this.#isFetching = false;
+        this.#report();
+      },
     };
     this.#service = new MailService(this.#deps, owner);
     this.#hasWithdrawn = false;
@@ -415,7 +423,6 @@ export class Mailbox {
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
-    const preview = service?.joiner?.previewReader.preview;
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
@@ -427,10 +434,20 @@ export class Mailbox {
       ...(this.#state?.machine.mayLackExpiredMail(wallNow()) === true && {
         mayLackExpiredMail: true,
       }),
+      ...(this.#isFetching && this.#takesPart && { isFetching: true }),
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
+      ...this.#joinStatus(),
+    };
+  }
+
+  #joinStatus(): Partial<MailboxStatus> {
+    const [joining, joiner] = [this.#state?.data.joining, this.#service?.joiner];
+    const preview = joiner?.previewReader.preview;
+    return {
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
-      ...(service?.joiner?.isUnanswered === true && { isUnanswered: true }),
+      ...(!this.isOn && joining?.hasRung === true && { hasNotifiedMember: true }),
+      ...(joiner?.isUnanswered === true && { isUnanswered: true }),
       ...(preview && { teaser: preview }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };

@@ -10,7 +10,10 @@ import { Banner } from '../shell/banner.tsx';
 const useIsDismissed = create(() => false);
 
 export function ExpiredMailNotice() {
-  const mayLackMail = useChat(({ status }) => status?.mailbox?.mayLackExpiredMail === true);
+  const mayLackMail = useChat(
+    ({ status }) =>
+      status?.mailbox?.mayLackExpiredMail === true && status.mailbox.isFetching !== true,
+  );
   const isDismissed = useIsDismissed();
   if (!mayLackMail || isDismissed) return null;
   return (

@@ -43,3 +43,19 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     expect(fake.requests.map(({ name }) => name)).toContain('cancelJoin');
   },
 );
+
+test('a waiting guest sees who is in the group, and that a member has been notified', async () => {
+  const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
+  const phase = {
+    kind: 'joining',
+    target: '',
+    notice: null,
+    mail: 'posted',
+    invited,
+    hasNotifiedMember: true,
+  };
+  const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
+  renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByText(t.mailbox.joining.notified);
+  expect(screen.getByRole('main').textContent).toContain(t.invitation.people(['Ada', 'Ben'], 3));
+});

@@ -29,6 +29,7 @@ import { HostHint } from '../shell/chat-window.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { InvitePreviewList } from './invite-preview-list.tsx';
+import { InvitedPeople } from './invited-people.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
 
@@ -57,7 +58,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
         <main className="window-main">
           <div className="joining">
             <div className="joining-column">
-              {!isByMail && <Explanation phase={phase} />}
+              {isByMail ? <GroupIntro phase={phase} /> : <Explanation phase={phase} />}
               {phase.preview && phase.mail !== 'refused' && (
                 <InvitePreviewList preview={phase.preview} />
               )}
@@ -69,6 +70,20 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
           <EarlyComposer phase={phase} />
         </main>
       </div>
+    </div>
+  );
+}
+
+/** Fills the top of the empty conversation with what the invite says about the group. */
+function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
+  const group = useChat(({ app }) => selectedGroup(app));
+  const by = inviterIn(phase);
+  if (group === undefined || by === '') return null;
+  return (
+    <div className="joining-intro">
+      <GroupAvatar group={group} size="huge" />
+      <p>{t.invitation.invites(by)}</p>
+      <InvitedPeople people={phase.invited?.people} />
     </div>
   );
 }
@@ -114,9 +129,10 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
  * nothing to do.
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
-  const { next, posting } = t.mailbox.joining;
+  const { next, notified, posting } = t.mailbox.joining;
   return (
     <p className="joining-step" role="status">
+      {phase.mail === 'posted' && phase.hasNotifiedMember && <strong>{notified} </strong>}
       {phase.mail === 'posted' ? next(inviterIn(phase)) : posting}
     </p>
   );

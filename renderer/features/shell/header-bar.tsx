@@ -11,6 +11,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
+import { HeaderWords } from './header-words.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
@@ -59,7 +60,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
           }}
         >
           <Avatars />
-          <span className="header-words">{health?.label}</span>
+          <HeaderWords health={health} />
         </button>
         {details.over && <p className="header-role">{role}</p>}
       </div>

@@ -120,6 +120,7 @@ export const mailbox = {
       posting: 'Einen Moment.',
       next: (by: string) =>
         `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,
+      notified: 'Ein Mitglied wurde benachrichtigt.',
       comeBack: 'Öffne Lockstep in den nächsten Tagen wieder.',
       tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
       toSend: (group: string) =>
@@ -132,6 +133,7 @@ export const mailbox = {
         toSend: 'Deine Einladung zu Lockstep gilt nicht mehr. Schickst du mir eine neue?',
       },
     },
+    fetching: 'Wird aktualisiert …',
     expired:
       'Nachrichten warten zwei Wochen. Falls du ältere verpasst hast, kommen sie, wenn ein Mitglied Lockstep öffnet.',
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',

@@ -121,6 +121,7 @@ export const mailbox = {
       posting: 'One moment.',
       next: (by: string) =>
         `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
+      notified: 'A member has been notified.',
       comeBack: 'Open Lockstep again in the next days.',
       tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
       toSend: (group: string) =>
@@ -133,6 +134,7 @@ export const mailbox = {
         toSend: 'Your invitation to Lockstep no longer works. Could you send me a new one?',
       },
     },
+    fetching: 'Updating…',
     expired:
       'Messages wait for two weeks. Any older ones that you missed arrive when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',

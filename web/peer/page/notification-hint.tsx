@@ -56,9 +56,14 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
     ringAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
   );
   const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
+  // A founder's first invite switches the mailbox on, so a warning before that would be premature.
+  const isPremature = useChat(
+    ({ status }) =>
+      reach === 'never' && status?.members.length === 1 && status.mailbox === undefined,
+  );
   const lastSent = useChat((chat) => chat.lastSent);
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
-  if (!isWanted || state === 'impossible' || state === dismissed) return null;
+  if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;
   // The confirmation that notifications are on is shown once: from the tap that accepts them until the user's next message.
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;

@@ -112,6 +112,8 @@ function beforeConnecting({ mailbox, ...status }: PeerStatus): PeerStatus {
     members,
     progress: null,
     synchronising: false,
-    ...(mailbox && { mailbox: { ...mailbox, relays } }),
+    ...(mailbox && {
+      mailbox: { ...mailbox, relays, ...(mailbox.state === 'on' && { isFetching: true }) },
+    }),
   };
 }

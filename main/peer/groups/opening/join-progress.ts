@@ -20,6 +20,7 @@ export class JoinProgress {
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
   #mail: MailRequestState = null;
+  #hasNotifiedMember: MailboxStatus['hasNotifiedMember'];
   #preview: JoiningPhase['preview'];
 
   constructor(params: OpenParams) {
@@ -28,19 +29,28 @@ export class JoinProgress {
 
   get phase(): JoiningPhase {
     const { inviteLink, target } = this.#params;
-    const [mail, preview] = [this.#mail, this.#preview];
+    const [mail, preview, hasNotifiedMember] = [this.#mail, this.#preview, this.#hasNotifiedMember];
     const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
     // While the request goes by mail, unreachable members are no obstacle.
     const progress =
-      mail === null ? this.#obstacle : { notice: null, mail, ...(preview && { preview }) };
+      mail === null
+        ? this.#obstacle
+        : {
+            notice: null,
+            mail,
+            ...(preview && { preview }),
+            ...(hasNotifiedMember && { hasNotifiedMember }),
+          };
     return { kind: 'joining', target, ...invited, ...(this.#ban ?? progress) };
   }
 
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
     const [mail, preview] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-    if (mail === this.#mail && preview === this.#preview) return false;
-    [this.#mail, this.#preview] = [mail, preview];
+    const hasNotified = mailbox?.hasNotifiedMember;
+    if (mail === this.#mail && preview === this.#preview && hasNotified === this.#hasNotifiedMember)
+      return false;
+    [this.#mail, this.#preview, this.#hasNotifiedMember] = [mail, preview, hasNotified];
     return true;
   }
 

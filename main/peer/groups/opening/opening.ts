@@ -150,11 +150,12 @@ export function inviteGroupName(invite: string | null): string {
 export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
   const parsed = parseLink(invite);
   if (parsed === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, ticket } = parsed;
+  const { by = '', name, people, ticket } = parsed;
   // The maker of a device link is the user.
   return {
     by: hasDeviceInvite(invite) ? '' : by,
     to: name,
+    ...(people && { people }),
     until: ticket.invite.until,
   };
 }

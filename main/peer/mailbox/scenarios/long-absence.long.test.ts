@@ -20,6 +20,8 @@ test('is warned, across restarts, until a member has posted again', async () => 
 
   await quit(await ada.startAndRead());
   peer = await ben.start();
+  expect(peer.status().mailbox.isFetching).toBe(true);
   await until(async () => expect((await numberedTexts(peer)).flat()).toContain('early'));
   await until(() => expect(peer.status().mailbox.mayLackExpiredMail).toBeUndefined());
+  await until(() => expect(peer.status().mailbox.isFetching).toBeUndefined());
 });
