@@ -35,7 +35,8 @@ export async function openWeek(launcher: AppLauncher) {
   const site = await serveSite(launcher, [], forwarder.url);
   const env = { LOCKSTEP_SITE: site.url, LOCKSTEP_STUN: 'none', LOCKSTEP_PUSH: push.origin };
   const world = await openMailWorld(launcher, 5, env);
-  const wordings = new Set<string>();
+  // Every visit begins with this one, which `look` waits out.
+  const wordings = new Set<string>([t.mailbox.fetching]);
 
   /** What every screen has, whatever drives it. */
   function screenOf(name, { evaluate, saveScreenshot }) {
@@ -54,6 +55,7 @@ export async function openWeek(launcher: AppLauncher) {
       hasDelivery: (words) => expect.poll(() => textsOf('.row-delivery')).toEqual([words]),
       /** Collects the wordings of state, and expects at most one banner. */
       look: async (step) => {
+        await expect.poll(() => textsOf('.header-words')).not.toContain(t.mailbox.fetching);
         await saveScreenshot(`week-${step}-${name}`);
         expect((await textsOf(BANNERS)).length, `banners at ${step}`).toBeLessThanOrEqual(1);
         for (const text of await textsOf(STATES)) if (text !== '') wordings.add(wordingOf(text));

@@ -289,8 +289,7 @@ export class MailMachine {
   plan(situation: Situation): Planning<Decision> {
     const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
     this.#prune(situation);
-    if (relays.some((one) => one.state === 'read')) this.#detectAbsence(now);
-    if (state.returnedAt > 0 && this.#hasCaughtUp(situation)) state.returnedAt = 0;
+    if (relays.some((one) => one.state === 'read')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
     if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
@@ -318,10 +317,11 @@ export class MailMachine {
     );
   }
 
-  #detectAbsence({ wall }: Now): void {
-    const state = this.#state;
+  #trackAbsence(situation: Situation): void {
+    const [state, { wall }] = [this.#state, situation.now];
     if (Math.abs(wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
     if (wall - this.#lastContactAt > RETENTION_MS) state.returnedAt = Math.max(wall, state.clock);
+    if (state.returnedAt > 0 && this.#hasCaughtUp(situation)) state.returnedAt = 0;
     this.#lastContactAt = wall;
   }
 

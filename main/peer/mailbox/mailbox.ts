@@ -364,7 +364,8 @@ export class Mailbox {
       onChange: () => this.#report(),
       onRead: () => {
         this.#onRead();
-        if (!this.#isFetching) return;
+        const { cursors, relays: urls } = state.machine;
+        if (!this.#isFetching || !urls.some((url) => cursors.isSynced(url))) return;
         this.#isFetching = false;
         this.#report();
       },
@@ -424,9 +425,11 @@ export class Mailbox {
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
     const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
+    const relays = this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
+    const mayAnswer = relays.some(({ state }) => state === 'connecting' || state === 'ok');
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
-      relays: this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [],
+      relays,
       unreachable: this.#roster.unreachable,
       ...blobs,
       unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
@@ -434,7 +437,7 @@ export class Mailbox {
       ...(this.#state?.machine.mayLackExpiredMail(wallNow()) === true && {
         mayLackExpiredMail: true,
       }),
-      ...(this.#isFetching && this.#takesPart && { isFetching: true }),
+      ...(this.#isFetching && mayAnswer && { isFetching: true }),
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
       ...this.#joinStatus(),
