@@ -104,7 +104,7 @@ export type InviteReach = 'here' | 'elsewhere';
 /** A group's entry in the group list. */
 export interface GroupCard {
   readonly ref: GroupRef;
-  /** Group id, hex, the same for all members; empty before it is known. */
+  /** The origin, hex, or while joining the group id in the invite; empty before either is known. */
   readonly group: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;

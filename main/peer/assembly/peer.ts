@@ -61,7 +61,7 @@ export async function openPeer(
   if (!store.ok) return store;
   if (options.fork !== undefined) {
     const forked = await forkGroup(store.value, options.fork);
-    if (!forked.ok) onEvent({ kind: 'error', error: forkRefused(forked.error) });
+    if (!forked.ok) onEvent({ kind: 'error', error: forkRejected(forked.error) });
     await store.value.close();
     store = await openStore();
     if (!store.ok) return store;
@@ -86,7 +86,7 @@ export async function openPeer(
   return started.ok ? ok(new Peer(peer)) : started;
 }
 
-function forkRefused(why: string): PeerError {
+function forkRejected(why: string): PeerError {
   return { code: 'BAD_COMMAND', message: `The group stays as it was: ${why}.`, fatal: false };
 }
 

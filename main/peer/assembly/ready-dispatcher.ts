@@ -78,7 +78,7 @@ export class ReadyDispatcher {
 
   #applyFinal(entry: Entry, source: Source): void {
     const { access, additions, detached, group, members, recentSource, status } = this.#deps;
-    group.applyFinal(entry);
+    group.trackFirstEntry(entry);
     const change = members.applyFinal(entry);
     if (change === 'roster') access.enforceAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
@@ -126,7 +126,7 @@ export class ReadyDispatcher {
     const { additions, group, history, members, outbox } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
-    if (first !== undefined) group.applyFinal(first);
+    if (first !== undefined) group.trackFirstEntry(first);
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
       for (const entry of entries) members.applyVoters(entry);
     }

@@ -155,12 +155,12 @@ export class GroupSession {
     return this.phase.kind === 'open' ? (this.opener.attempt?.openGroup ?? null) : null;
   }
 
-  get #presence(): PresenceView {
+  get #presenceView(): PresenceView {
     return { ...this.presences.view, seenBy: this.traceSharing.seenBy };
   }
 
   #emitPresence(): void {
-    this.#options.emit({ kind: 'presence-changed', payload: this.#presence });
+    this.#options.emit({ kind: 'presence-changed', payload: this.#presenceView });
   }
 
   /** Whether another member is connected and not suspected of having failed. */
@@ -219,7 +219,7 @@ export class GroupSession {
       status: isOpen ? this.lastStatus : null,
       conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
       pending: conversation?.pending ?? [],
-      presence: this.#presence,
+      presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
       verifiedKeys: this.settings?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),

@@ -90,7 +90,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     return {
       readTo: () => session.presences.readTo,
       pendingReads: () => session.presences.pendingReads,
-      readHere: () => session.settings?.readTo ?? 0,
+      localReadMark: () => session.settings?.readTo ?? 0,
       onPresence: (who, frame) => {
         if (frame.kind === 'has-read') session.readMarkSync.onReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')

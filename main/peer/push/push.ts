@@ -56,7 +56,7 @@ export class Push {
   readonly openRinging: OpenRinging = (host) => {
     const { group, presence } = this.#deps;
     const readBy = (device: PeerKey): Seq =>
-      (device === group.self ? presence?.readHere?.() : this.#readMarks.get(device)) ?? 0;
+      (device === group.self ? presence?.localReadMark?.() : this.#readMarks.get(device)) ?? 0;
     return (this.#sender ??= import('./push-sender.ts').then(
       ({ PushSender }) =>
         new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, host),

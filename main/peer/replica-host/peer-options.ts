@@ -135,7 +135,7 @@ export interface PeerOptions {
     /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
     readonly pendingReads?: () => PendingReads | undefined;
     /** The user's read position, also if it is not shared. */
-    readonly readHere?: () => Seq;
+    readonly localReadMark?: () => Seq;
     /** Receives another member's presence. */
     readonly onPresence: (who: PeerKey, presence: Presence) => void;
     /** Another member has posted a letter at this time, by that member's clock. */

@@ -23,7 +23,7 @@ export class EarlyMessages implements EarlyMessageStore {
     this.#options = options;
   }
 
-  /** A join passes the group id in its invite, so that after a refusal the texts are sent by a join with another invite. */
+  /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
   storeUnder(key: string): void {
     this.#key = key;
   }

@@ -108,8 +108,8 @@ export interface OpeningAttempt {
   failed: boolean;
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
   isShown: boolean;
-  /** A fatal error that the peer reported while it was starting. */
-  startupError: PeerError | null;
+  /** The first fatal error that the peer has reported. */
+  fatalError: PeerError | null;
   readonly joinProgress: JoinProgress;
 }
 
@@ -174,7 +174,7 @@ export class GroupOpener {
       openGroup: null,
       failed: false,
       isShown: false,
-      startupError: null,
+      fatalError: null,
       joinProgress: new JoinProgress(params),
     };
     this.#attempt = attempt;
@@ -280,7 +280,7 @@ export class GroupOpener {
       await this.#discard(attempt, this.#awaitsWelcome());
       return ok(null);
     }
-    if (attempt.startupError !== null) return this.#retryOrFail(attempt, attempt.startupError);
+    if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
     if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
     else {
       attempt.joinProgress.applyMailboxStatus(attempt.peer.status().mailbox);
@@ -357,7 +357,7 @@ export class GroupOpener {
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
     if (attempt.failed) return;
     attempt.failed = true;
-    attempt.startupError = error;
+    attempt.fatalError = error;
     // While the peer is starting, `#start` handles the error.
     if (attempt.peer !== null) void this.#retryOrFail(attempt, error);
   }

@@ -10,7 +10,7 @@ import type { Channel, DialFailure, Transport } from '../transport.ts';
 import { type BinaryWebSocket, webSocketPipe } from './websocket-pipe.ts';
 
 /** Timeout for opening a WebSocket: TCP, perhaps TLS, and the upgrade, on a phone whose Wi-Fi wakes up. */
-const OPEN_MS = 4_000;
+const OPEN_TIMEOUT_MS = 4_000;
 /** How often the wall clock is read to notice a suspension. */
 const SUSPENSION_POLL_MS = 250;
 
@@ -62,7 +62,7 @@ export class WebSocketTransport implements Transport {
         resolve(opened);
       };
       const abort = (): void => settle(null);
-      const timer = setTimeout(abort, OPEN_MS);
+      const timer = setTimeout(abort, OPEN_TIMEOUT_MS);
       this.#opening.add(abort);
       socket.addEventListener('open', () => settle(socket));
       socket.addEventListener('error', abort);

@@ -156,10 +156,10 @@ export class AccessEnforcer {
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   disconnectImpostors(): void {
     const { group, members } = this.#deps;
-    const impostors = group.admissionControl?.takeImpostors(monotonicNow()) ?? [];
-    if (impostors.length === 0) return;
+    const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
+    if (unconfirmed.length === 0) return;
     for (const [id, key] of members.connected)
-      if (impostors.includes(key)) this.#disconnect(id, WAIT);
+      if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
   }
 
   #disconnect(id: PeerId, why: Refusal): void {

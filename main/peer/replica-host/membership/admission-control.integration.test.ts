@@ -84,16 +84,16 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
     await comes(control, { ticket: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
-  expect(control.takeImpostors(0)).toEqual([]);
+  expect(control.takeUnconfirmed(0)).toEqual([]);
   now.hasQuorum = true;
   now.isCatchingUp = true;
-  expect(control.takeImpostors(60_000)).toEqual([]);
+  expect(control.takeUnconfirmed(60_000)).toEqual([]);
   now.isCatchingUp = false;
-  expect(control.takeImpostors(60_000)).toEqual([]);
+  expect(control.takeUnconfirmed(60_000)).toEqual([]);
   // A member delivers the admission record.
   control.roster.applyFinal({ ...letsIn(honest.admission, 1), seq: 2 });
-  expect(control.takeImpostors(70_000)).toEqual([late.admission.who]);
-  expect(control.takeImpostors(80_000)).toEqual([]);
+  expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.who]);
+  expect(control.takeUnconfirmed(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(

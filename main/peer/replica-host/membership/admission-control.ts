@@ -237,7 +237,7 @@ export class AdmissionControl {
 
   /**
    * Authorises a peer whose claimed admission is not in the roster; any old invite is enough to forge one. With a quorum the peer
-   * must wait for the commit. Without one it is accepted provisionally, and {@link takeImpostors} later reports false claims.
+   * must wait for the commit. Without one it is accepted provisionally, and {@link takeUnconfirmed} later reports false claims.
    */
   #authoriseUnconfirmed(
     remote: AuthenticatedPeer,
@@ -259,7 +259,7 @@ export class AdmissionControl {
    * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
    * while. Poll it; each peer is returned once. `now` is monotonic.
    */
-  takeImpostors(now: number): readonly PeerKey[] {
+  takeUnconfirmed(now: number): readonly PeerKey[] {
     if (this.#unconfirmed.size === 0) return [];
     if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
       this.#upToDateSince = null;
@@ -267,10 +267,10 @@ export class AdmissionControl {
     }
     this.#upToDateSince ??= now;
     if (now - this.#upToDateSince < CONFIRMATION_MS) return [];
-    const impostors = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
+    const unconfirmed = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
     this.#unconfirmed.clear();
     this.#upToDateSince = null;
-    return impostors;
+    return unconfirmed;
   }
 
   #admissionOf({ credentials, knock, peer: { key } }: AuthenticatedPeer): Admission | null {

@@ -259,7 +259,7 @@ export class GroupState {
     if (!saved.ok) log.warn('invite-not-kept', { why: saved.error });
   }
 
-  applyFinal({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
+  trackFirstEntry({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
     if (seq === 1) this.#firstEntryHash = hash.slice();
   }
 
