@@ -73,6 +73,7 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
       guest.mailbox.setHidden(true);
       expect(ben.rings()).toEqual(['Somebody is waiting']);
     });
+    await until(() => expect(guest.status().mailbox.hasNotifiedMember).toBe(true));
     await guest.leave();
   };
   await ask();
