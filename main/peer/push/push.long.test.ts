@@ -25,7 +25,9 @@ async function startGroup(presence?: PeerOptions['presence']) {
   const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, presence });
   const ada = host.peer;
   const folders = new Map([[ada, host.data]]);
+  // The subscription may come with the join request, before the phone's mail keys. Closed then, the phone would get no mail.
   const knows = (reader: Peer, phone: Peer) =>
+    !reader.status().mailbox.unreachable.includes(phone.status().key) &&
     subscriptionAt(folders.get(reader), phone.status().key) !== '';
   const invite = valueOf(await ada.membership.makeInvite({ until: 0, uses: 50 })).link;
   const join = async (id: number, learner: boolean) => {
