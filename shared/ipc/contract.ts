@@ -348,7 +348,7 @@ export type GroupPhase =
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
       readonly preview?: InvitePreview;
-      readonly hasNotifiedMember?: true;
+      readonly notified?: readonly string[];
     }
   | {
       readonly kind: 'open';

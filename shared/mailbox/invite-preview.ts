@@ -1,9 +1,9 @@
 /**
  * An invite preview: the group's description and pinned messages, which an inviter leaves in the mailbox for the holders of one invite. A
- * joining peer shows it until its welcome arrives, and sends the included join push, a prepared push notification for a member.
+ * joining peer shows it until its welcome arrives, and sends the included join pushes, prepared push notifications for members.
  *
- *     written at 8 · description · join push · count 1 · count × (author · text)        a text is length 2 · UTF-8
- *     join push: count 1 · count × (expiry 8 · authorization) · unless the count is 0: endpoint · topic · body
+ *     written at 8 · description · count 1 · count × join push · count 1 · count × (author · text)        a text is length 2 · UTF-8
+ *     join push: count 1 · count × (expiry 8 · authorization) · name · endpoint · topic · body
  */
 import { truncateWithEllipsis } from '../markup/truncate.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
@@ -11,10 +11,10 @@ import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { JoinPush } from '../push/join-push.ts';
 
-/** Room for the longest description, a join push and several long pins. */
-export const INVITE_PREVIEW_BYTES = 16_000;
-/** Twice a join push's usual size. A larger one is left out. */
-const JOIN_PUSH_BYTES_MAX = 9_000;
+/** Room for the longest description, the join pushes and several long pins. */
+export const INVITE_PREVIEW_BYTES = 28_000;
+/** A join push usually has 4,500 bytes. */
+const JOIN_PUSHES_BYTES_MAX = 16_000;
 /** In UTF-16 units. */
 const PIN_LENGTH_MAX = 1_000;
 
@@ -33,7 +33,7 @@ export interface InvitePreview {
 
 export interface DatedInvitePreview {
   readonly preview: InvitePreview;
-  readonly joinPush: JoinPush | null;
+  readonly joinPushes: readonly JoinPush[];
   /** By the inviter's clock. The latest invite preview replaces the others. */
   readonly writtenAt: number;
 }
@@ -44,25 +44,15 @@ export function isEmptyInvitePreview({ description, pins }: InvitePreview): bool
 
 /** Always {@link INVITE_PREVIEW_BYTES} long. Long pins are shortened, and the oldest are left out if they don't fit. */
 export function encodeInvitePreview({
-  joinPush,
+  joinPushes,
   preview,
   writtenAt,
 }: DatedInvitePreview): Uint8Array {
   const w = new ByteWriter();
   w.u53(writtenAt);
   writeText(w, preview.description);
-  const push = encodeJoinPush(joinPush);
-  w.bytes(push.length > JOIN_PUSH_BYTES_MAX ? encodeJoinPush(null) : push);
-  const pins = new ByteWriter();
-  let [count, length] = [0, 0];
-  for (const { author, text } of preview.pins) {
-    writeText(pins, author);
-    writeText(pins, truncateWithEllipsis(text, PIN_LENGTH_MAX));
-    if (w.length + 1 + pins.length > INVITE_PREVIEW_BYTES) break;
-    [count, length] = [count + 1, pins.length];
-  }
-  w.u8(count);
-  w.bytes(pins.peek().subarray(0, length));
+  writeList(w, joinPushes, writeJoinPush, JOIN_PUSHES_BYTES_MAX);
+  writeList(w, preview.pins, writePin, INVITE_PREVIEW_BYTES - w.length);
   const padded = new Uint8Array(INVITE_PREVIEW_BYTES);
   padded.set(w.peek());
   return padded;
@@ -71,30 +61,56 @@ export function encodeInvitePreview({
 /** Ignores what follows the pins: padding, or fields of a later version. */
 export function decodeInvitePreview(bytes: Uint8Array): DatedInvitePreview | null {
   const r = new ByteReader(bytes);
-  const [writtenAt, description, joinPush] = [r.u53(), readText(r), readJoinPush(r)];
+  const [writtenAt, description] = [r.u53(), readText(r)];
+  const joinPushes = Array.from({ length: r.u8() }, () => readJoinPush(r));
   const pins = Array.from({ length: r.u8() }, () => ({ author: readText(r), text: readText(r) }));
-  return r.error === null ? { preview: { description, pins }, joinPush, writtenAt } : null;
+  return r.error === null ? { preview: { description, pins }, joinPushes, writtenAt } : null;
 }
 
-function encodeJoinPush(joinPush: JoinPush | null): Uint8Array {
-  if (joinPush === null || joinPush.tokens.length === 0) return Uint8Array.of(0);
-  const w = new ByteWriter();
-  w.u8(joinPush.tokens.length);
-  for (const { authorization, expiresAt } of joinPush.tokens) {
+/** Writes a count, and as many of the first items as fit into `bytesMax`. */
+function writeList<T>(
+  w: ByteWriter,
+  items: readonly T[],
+  writeItem: (w: ByteWriter, item: T) => void,
+  bytesMax: number,
+): void {
+  const list = new ByteWriter();
+  let [count, length] = [0, 0];
+  for (const item of items) {
+    writeItem(list, item);
+    if (1 + list.length > bytesMax) break;
+    [count, length] = [count + 1, list.length];
+  }
+  w.u8(count);
+  w.bytes(list.peek().subarray(0, length));
+}
+
+function writePin(w: ByteWriter, { author, text }: InvitePreviewPin): void {
+  writeText(w, author);
+  writeText(w, truncateWithEllipsis(text, PIN_LENGTH_MAX));
+}
+
+function writeJoinPush(w: ByteWriter, { body, endpoint, name, tokens, topic }: JoinPush): void {
+  w.u8(tokens.length);
+  for (const { authorization, expiresAt } of tokens) {
     w.u53(expiresAt);
     writeText(w, authorization);
   }
-  for (const text of [joinPush.endpoint, joinPush.topic, joinPush.body]) writeText(w, text);
-  return w.peek();
+  for (const text of [name, endpoint, topic, body]) writeText(w, text);
 }
 
-function readJoinPush(r: ByteReader): JoinPush | null {
+function readJoinPush(r: ByteReader): JoinPush {
   const tokens = Array.from({ length: r.u8() }, () => ({
     expiresAt: r.u53(),
     authorization: readText(r),
   }));
-  if (tokens.length === 0) return null;
-  return { tokens, endpoint: readText(r), topic: readText(r), body: readText(r) };
+  return {
+    tokens,
+    name: readText(r),
+    endpoint: readText(r),
+    topic: readText(r),
+    body: readText(r),
+  };
 }
 
 function writeText(w: ByteWriter, text: string): void {

@@ -74,8 +74,8 @@ export interface MailboxStatus {
   readonly phonesNeedComputer?: true;
   /** While `joining`: whether the request has been read back from a relay. */
   readonly isRequestPosted?: boolean;
-  /** While `joining`: a push service has accepted the join push for a member's phone. */
-  readonly hasNotifiedMember?: true;
+  /** While `joining`: the names of the members whose join push a push service has accepted. */
+  readonly notified?: readonly string[];
   /** While `joining`: a read of the relays in this run has brought no welcome. */
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */

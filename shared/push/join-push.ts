@@ -12,6 +12,9 @@ const CLOCK_ERROR_MS = 3 * HOUR_MS;
 /** The join push of an invite that never expires works for this long. The inviter's app renews it. */
 const LIFETIME_MS = 7 * DAY_MS;
 
+/** A join request rings at most this many people. The first who opens the app admits the guest. */
+export const JOIN_PUSHES_MAX = 3;
+
 export interface JoinPushToken {
   /** Milliseconds since 1970. */
   readonly expiresAt: number;
@@ -19,6 +22,8 @@ export interface JoinPushToken {
 }
 
 export interface JoinPush extends Omit<SealedPush, 'authorization'> {
+  /** The member's name, for the guest. It is not sent. */
+  readonly name: string;
   /** By expiry. */
   readonly tokens: readonly JoinPushToken[];
 }
@@ -37,7 +42,10 @@ export function tokenExpiries(now: number, inviteUntil: number): readonly number
 }
 
 /** Null once the tokens have run out. */
-export function authorizeJoinPush({ tokens, ...push }: JoinPush, now: number): SealedPush | null {
+export function authorizeJoinPush(
+  { body, endpoint, tokens, topic }: JoinPush,
+  now: number,
+): SealedPush | null {
   const token = tokens.find(({ expiresAt }) => expiresAt > now + CLOCK_ERROR_MS);
-  return token === undefined ? null : { ...push, authorization: token.authorization };
+  return token === undefined ? null : { body, endpoint, topic, authorization: token.authorization };
 }

@@ -112,10 +112,10 @@ export function envelopes(): FuzzTarget {
   );
   const pins = [{ author: 'Ada', text: 'At seven' }];
   const tokens = [{ expiresAt: 2, authorization: 'vapid' }];
-  const joinPush = { endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
+  const joinPush = { name: 'Ada', endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
   const preview = encodeInvitePreview({
     preview: { description: 'We sing', pins },
-    joinPush,
+    joinPushes: [joinPush],
     writtenAt: 1,
   });
   const layers = [

@@ -11,8 +11,14 @@ import { sealInvitePreview } from './invite-preview/sealed-preview.ts';
 const ada = createIdentity();
 const ticket = ticketOf(ada, createInvite(ada, { until: 0, uses: 0 }));
 const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
-const joinPush = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
-const dated = { preview: { description: '', pins: [] }, joinPush, writtenAt: 1 };
+const joinPush = {
+  name: 'Ada',
+  endpoint: 'https://push.invalid/1',
+  topic: 'doorbell',
+  body: 'AAAA',
+  tokens,
+};
+const dated = { preview: { description: '', pins: [] }, joinPushes: [joinPush], writtenAt: 1 };
 
 /** The relays store a request at once. `a` and `b` are read when the test says so, and `c` is down. */
 function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
@@ -22,7 +28,7 @@ function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
   const data = { ...freshState(0), joining: { relays, requestedAt } };
   const machine = new MailMachine(data);
   machine.pacing.isPageHidden = isPageHidden;
-  const [ring, subscribe] = [vi.fn(async () => true), vi.fn(() => ({ close: vi.fn() }))];
+  const [ring, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
     joinPushes: { ring },
     greetings: { addQueued: vi.fn(), markPosted: vi.fn(), markUnposted: vi.fn() },
@@ -76,7 +82,7 @@ test('an open page gives the members time to answer', async () => {
   const { joiner, read, ring } = guest();
   await read('a', dated);
   joiner.trackUnanswered(true);
-  await vi.advanceTimersByTimeAsync(9_000);
+  await vi.advanceTimersByTimeAsync(6_000);
   expect(ring).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(2_000);
   expect(ring).toHaveBeenCalledOnce();

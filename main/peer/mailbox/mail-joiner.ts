@@ -31,7 +31,7 @@ const REPOST_MS = 2 * DAY_MS;
 /** The wait after a post that no relay has stored. */
 const RETRY_MS = 60_000;
 /** A member that is online gets this long to answer the join request before the join push is sent. */
-const JOIN_PUSH_DELAY_MS = 8_000;
+const JOIN_PUSH_DELAY_MS = 5_000;
 
 export interface MailJoinerDeps {
   readonly joinPushes: Pick<JoinPushes, 'ring'>;
@@ -101,7 +101,8 @@ export class MailJoiner {
   get #maySendJoinPush(): boolean {
     const { joining } = this.#deps.state.data;
     if (joining === null || joining.requestedAt === 0 || this.#abort.signal.aborted) return false;
-    if (this.#hasRefusalNotice || (joining.hasRung ?? joining.isRefused) === true) return false;
+    if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
+      return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
@@ -110,15 +111,15 @@ export class MailJoiner {
     this.#deps.onChange();
   }
 
-  /** Sends the join push once. A failed push is retried in the next run. */
+  /** Sends the join pushes once. If all fail, the next run tries again. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.previewReader.whenRead();
     const { joinPushes, state } = this.#deps;
-    const { joinPush } = this.previewReader;
-    if (!this.#maySendJoinPush || joinPush === null) return;
-    await (this.#pushing ??= joinPushes.ring(joinPush).then((hasRung) => {
-      if (!hasRung || this.#abort.signal.aborted) return;
-      state.updateJoin({ hasRung });
+    const pushes = this.previewReader.joinPushes;
+    if (!this.#maySendJoinPush || pushes.length === 0) return;
+    await (this.#pushing ??= joinPushes.ring(pushes).then((sent) => {
+      if (sent.length === 0 || this.#abort.signal.aborted) return;
+      state.updateJoin({ notified: sent.map(({ name }) => name) });
       this.#deps.onChange();
     }));
   }

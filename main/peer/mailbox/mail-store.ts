@@ -131,7 +131,7 @@ const STATE = v.object({
       requestedAt: count,
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
-      hasRung: v.optional(v.literal(true)),
+      notified: v.optional(v.array(v.string())),
     }),
   ),
   /** See {@link MailStore.invitePreviews}. */
@@ -307,7 +307,7 @@ export class MailStore {
   }
 
   /** Does nothing once the join has ended. */
-  updateJoin(progress: Partial<Pick<JoinState, 'hasRung' | 'isRefused' | 'requestedAt'>>): void {
+  updateJoin(progress: Partial<Pick<JoinState, 'notified' | 'isRefused' | 'requestedAt'>>): void {
     const { joining } = this.#data;
     if (joining !== null) this.#update({ joining: { ...joining, ...progress } });
   }

@@ -449,7 +449,7 @@ export class Mailbox {
     const preview = joiner?.previewReader.preview;
     return {
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
-      ...(!this.isOn && joining?.hasRung === true && { hasNotifiedMember: true }),
+      ...(!this.isOn && joining?.notified && { notified: joining.notified }),
       ...(joiner?.isUnanswered === true && { isUnanswered: true }),
       ...(preview && { teaser: preview }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),

@@ -15,16 +15,14 @@ export interface PendingClaim {
   readonly onStored: () => void;
 }
 
+/** The prepared push notifications that tell members that a guest is waiting. */
 export interface JoinPushes {
-  /**
-   * A string that changes whenever the user's join push (the prepared push notification that an invitee is waiting) must be rebuilt. Null
-   * unless one of the user's phones wants that notification.
-   */
+  /** Changes whenever they must be rebuilt. Null if no phone wants one. */
   readonly cacheKey: () => string | null;
-  /** Makes a join push for an invite that expires at `inviteUntil`, or never if that is 0. */
-  readonly make: (inviteUntil: number) => JoinPush | null;
-  /** Sends a join push, and resolves with whether the push service has accepted it. */
-  readonly ring: (joinPush: JoinPush) => Promise<boolean>;
+  /** For an invite that expires at `inviteUntil`, or never if that is 0. */
+  readonly make: (inviteUntil: number) => readonly JoinPush[];
+  /** Resolves with those that their push services have accepted. */
+  readonly ring: (pushes: readonly JoinPush[]) => Promise<readonly JoinPush[]>;
 }
 
 export interface Ringing {

@@ -1,10 +1,11 @@
 /**
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
- * one into the invite's preview, and the joining peer sends it.
+ * them into the invite's preview, and the joining peer sends them.
  */
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
+import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -23,6 +24,12 @@ export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'mail' |
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
 
+interface Addressee {
+  /** The person's display name, which is unique in the group. */
+  readonly name: string;
+  readonly subscription: Subscription;
+}
+
 export function createJoinPushes({
   client,
   group,
@@ -30,42 +37,49 @@ export function createJoinPushes({
   status,
   subscribers,
 }: JoinPushesDeps): JoinPushes {
-  function willing(device: PeerKey): Subscription | [] {
-    const found = subscribers.signedBy(device);
-    const isWanted = found?.waiting !== undefined && (found.mutedUntil ?? 0) <= wallNow();
-    return isWanted ? found : [];
+  function willing(device: PeerKey): Addressee | [] {
+    const subscription = subscribers.signedBy(device);
+    if (subscription?.waiting === undefined || (subscription.mutedUntil ?? 0) > wallNow())
+      return [];
+    return { subscription, name: windowNamesOf(status.current().members).get(device) ?? '' };
   }
 
   /**
-   * The phone to notify. Any member can admit a joining peer, so an inviter without a phone names the most recently active member who
-   * wants every notification. Activity counts in days, since each change costs a post.
+   * One phone per person: the inviter's, then those of the most recently active members who want every notification, since any member
+   * can admit. Activity counts in days, since each change costs a post.
    */
-  function chosenSubscription(): Subscription | null {
+  function addressees(): readonly Addressee[] {
     // A direct chat's acceptance has its own push.
-    if (group.roster?.direct) return null;
-    const [own] = [group.self, ...group.everyDeviceOf(group.self)].flatMap(willing);
-    if (own !== undefined) return own;
+    if (group.roster?.direct) return [];
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
     const others = Object.keys(mail.subscriptions).sort((a, b) => dayOf(b) - dayOf(a));
-    return others.flatMap(willing).find(({ level }) => level === 'all') ?? null;
+    const phones = [
+      ...[group.self, ...group.everyDeviceOf(group.self)].flatMap(willing),
+      ...others.flatMap(willing).filter(({ subscription }) => subscription.level === 'all'),
+    ];
+    return phones
+      .filter((phone) => phone === phones.find(({ name }) => name === phone.name))
+      .slice(0, JOIN_PUSHES_MAX);
   }
 
   return {
     cacheKey() {
-      const subscription = chosenSubscription();
-      return subscription && JSON.stringify([subscription, status.current().groupName]);
+      const chosen = addressees();
+      return chosen.length === 0 ? null : JSON.stringify([chosen, status.current().groupName]);
     },
-    make(inviteUntil) {
-      const subscription = chosenSubscription();
-      return subscription && seal(subscription, status.current().groupName, inviteUntil);
-    },
-    ring: async (joinPush) => (await client?.ring(joinPush)) === true,
+    make: (inviteUntil) =>
+      addressees().flatMap((one) => seal(one, status.current().groupName, inviteUntil) ?? []),
+    ring: async (pushes) => (await client?.ring(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
   };
 }
 
 /** Null if an address or a key is invalid. */
-function seal(subscription: Subscription, groupName: string, inviteUntil: number): JoinPush | null {
+function seal(
+  { name, subscription }: Addressee,
+  groupName: string,
+  inviteUntil: number,
+): JoinPush | null {
   const { navigate, target, waiting = '' } = subscription;
   const [aud, sub] = [originOf(target.endpoint), originOf(navigate)];
   if (aud === null || sub === null) return null;
@@ -79,7 +93,7 @@ function seal(subscription: Subscription, groupName: string, inviteUntil: number
       authorization: vapidAuthorization(target.vapidKey, { aud, exp: expiresAt / 1_000, sub }),
     }));
     const body = base64UrlOf(encryptPush(target, payload));
-    return { endpoint: target.endpoint, topic: TOPIC, body, tokens };
+    return { name, endpoint: target.endpoint, topic: TOPIC, body, tokens };
   } catch {
     return null;
   }

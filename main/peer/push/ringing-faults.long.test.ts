@@ -73,7 +73,7 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
       guest.mailbox.setHidden(true);
       expect(ben.rings()).toEqual(['Somebody is waiting']);
     });
-    await until(() => expect(guest.status().mailbox.hasNotifiedMember).toBe(true));
+    await until(() => expect(guest.status().mailbox.notified).toEqual(['Ben']));
     await guest.leave();
   };
   await ask();
@@ -102,6 +102,19 @@ test('for an inviter without a phone, a member who wants every notification is r
   const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
   valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
   await until(() => expect(admitter.push.revokedInvites()).toEqual([key]));
+});
+
+test('a request rings three members at most, and the guest learns which', async () => {
+  const { addPhone, asPhone, world } = await startClub();
+  const phones = new Map();
+  for (const name of ['Ben', 'Cleo', 'Dev', 'Eve']) phones.set(name, await addPhone(name));
+  const guest = await world.person(9, 'Mia').startAndRead(asPhone);
+  await until(() => {
+    guest.mailbox.setHidden(true);
+    expect(guest.status().mailbox.notified).toHaveLength(3);
+  });
+  const rung = [...phones.keys()].filter((name) => phones.get(name).rings().length > 0);
+  expect(guest.status().mailbox.notified.toSorted()).toEqual(rung);
 });
 
 test('a used-up invite rings nobody', async () => {

@@ -61,10 +61,10 @@ export class WebPushClient {
     return this.#send(requests.map((request) => (now) => this.#seal(request, now)));
   }
 
-  /** Resolves with whether the push service has accepted the join push. */
-  async ring(joinPush: JoinPush): Promise<boolean> {
-    const [outcome] = await this.#send([(now) => authorizeJoinPush(joinPush, now)]);
-    return outcome === 'sent';
+  /** Resolves with the join pushes that their services have accepted. */
+  async ring(pushes: readonly JoinPush[]): Promise<readonly JoinPush[]> {
+    const outcomes = await this.#send(pushes.map((push) => (now) => authorizeJoinPush(push, now)));
+    return pushes.filter((_, at) => outcomes[at] === 'sent');
   }
 
   async #send(requests: readonly PushMaker[]): Promise<readonly PushOutcome[]> {

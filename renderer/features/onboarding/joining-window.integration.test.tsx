@@ -44,7 +44,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
   },
 );
 
-test('a waiting guest sees who is in the group, and that a member has been notified', async () => {
+test('a waiting guest sees who is in the group, and who has been notified', async () => {
   const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
   const phase = {
     kind: 'joining',
@@ -52,10 +52,10 @@ test('a waiting guest sees who is in the group, and that a member has been notif
     notice: null,
     mail: 'posted',
     invited,
-    hasNotifiedMember: true,
+    notified: ['Ada', 'Ben'],
   };
   const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
-  await screen.findByText(t.mailbox.joining.notified);
+  await screen.findByText(t.mailbox.joining.notified(['Ada', 'Ben']));
   expect(screen.getByRole('main').textContent).toContain(t.invitation.people(['Ada', 'Ben'], 3));
 });

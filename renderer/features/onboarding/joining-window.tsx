@@ -130,10 +130,11 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const { next, notified, posting } = t.mailbox.joining;
+  const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   return (
     <p className="joining-step" role="status">
-      {phase.mail === 'posted' && phase.hasNotifiedMember && <strong>{notified} </strong>}
-      {phase.mail === 'posted' ? next(inviterIn(phase)) : posting}
+      {phase.mail === 'posted' && names.length > 0 && <strong>{notified(names)} </strong>}
+      {phase.mail === 'posted' ? next(names.length > 0 ? '' : inviterIn(phase)) : posting}
     </p>
   );
 }

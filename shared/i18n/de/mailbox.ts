@@ -120,7 +120,8 @@ export const mailbox = {
       posting: 'Einen Moment.',
       next: (by: string) =>
         `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,
-      notified: 'Ein Mitglied wurde benachrichtigt.',
+      notified: (names: readonly string[]) =>
+        `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
       comeBack: 'Öffne Lockstep in den nächsten Tagen wieder.',
       tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
       toSend: (group: string) =>

@@ -121,7 +121,8 @@ export const mailbox = {
       posting: 'One moment.',
       next: (by: string) =>
         `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
-      notified: 'A member has been notified.',
+      notified: (names: readonly string[]) =>
+        `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
       comeBack: 'Open Lockstep again in the next days.',
       tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
       toSend: (group: string) =>

@@ -20,7 +20,7 @@ export class JoinProgress {
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
   #mail: MailRequestState = null;
-  #hasNotifiedMember: MailboxStatus['hasNotifiedMember'];
+  #notified: MailboxStatus['notified'];
   #preview: JoiningPhase['preview'];
 
   constructor(params: OpenParams) {
@@ -29,7 +29,7 @@ export class JoinProgress {
 
   get phase(): JoiningPhase {
     const { inviteLink, target } = this.#params;
-    const [mail, preview, hasNotifiedMember] = [this.#mail, this.#preview, this.#hasNotifiedMember];
+    const [mail, preview, notified] = [this.#mail, this.#preview, this.#notified];
     const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
     // While the request goes by mail, unreachable members are no obstacle.
     const progress =
@@ -39,7 +39,7 @@ export class JoinProgress {
             notice: null,
             mail,
             ...(preview && { preview }),
-            ...(hasNotifiedMember && { hasNotifiedMember }),
+            ...(notified && { notified }),
           };
     return { kind: 'joining', target, ...invited, ...(this.#ban ?? progress) };
   }
@@ -47,10 +47,10 @@ export class JoinProgress {
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
     const [mail, preview] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-    const hasNotified = mailbox?.hasNotifiedMember;
-    if (mail === this.#mail && preview === this.#preview && hasNotified === this.#hasNotifiedMember)
+    const notified = mailbox?.notified;
+    if (mail === this.#mail && preview === this.#preview && notified === this.#notified)
       return false;
-    [this.#mail, this.#preview, this.#hasNotifiedMember] = [mail, preview, hasNotified];
+    [this.#mail, this.#preview, this.#notified] = [mail, preview, notified];
     return true;
   }
 

@@ -145,7 +145,7 @@ export class InvitePreviewPoster {
     // Later than its predecessor, even if the clock was set back.
     const writtenAt = Math.max(wallNow(), (state.invitePreviews[invite.key]?.writtenAt ?? 0) + 1);
     const preview = content?.preview ?? { description: '', pins: [] };
-    const dated = { preview, joinPush: content && joinPushes.make(invite.until), writtenAt };
+    const dated = { preview, joinPushes: content ? joinPushes.make(invite.until) : [], writtenAt };
     const result = await relays.post({
       relays: roster.relays,
       priority: () => 'receipt',

@@ -64,8 +64,8 @@ export class InvitePreviewReader {
     return preview === undefined || isEmptyInvitePreview(preview) ? null : preview;
   }
 
-  get joinPush(): JoinPush | null {
-    return this.#latest?.joinPush ?? null;
+  get joinPushes(): readonly JoinPush[] {
+    return this.#latest?.joinPushes ?? [];
   }
 
   close(): void {

@@ -9,8 +9,14 @@ const ada = createIdentity();
 const newTicket = () => ticketOf(ada, createInvite(ada, { until: 0, uses: 50 }));
 const preview = { description: 'Tuesdays at 7', pins: [{ author: 'Zoë', text: 'Bring 🎼' }] };
 const tokens = [{ expiresAt: 2_000, authorization: 'vapid t=a.b.c, k=d' }];
-const joinPush = { endpoint: 'https://push.invalid/1', topic: 'doorbell', body: 'AAAA', tokens };
-const dated = { preview, joinPush, writtenAt: 1_000 };
+const joinPush = {
+  name: 'Ada',
+  endpoint: 'https://push.invalid/1',
+  topic: 'doorbell',
+  body: 'AAAA',
+  tokens,
+};
+const dated = { preview, joinPushes: [joinPush], writtenAt: 1_000 };
 
 test('opens with its own invite only', () => {
   const [ticket, other] = [newTicket(), newTicket()];
@@ -32,13 +38,13 @@ test('the largest keeps the description and the latest pins, at the size of the 
   const description = '🎼'.repeat(DESCRIPTION_LENGTH_MAX);
   const pins = Array.from({ length: PINS_MAX }, (_, n) => ({
     author: `${n}`,
-    text: 'x'.repeat(60_000),
+    text: '語'.repeat(20_000),
   }));
   const { content } = sealInvitePreview({ ...dated, preview: { description, pins } }, ticket, ada);
   expect(content.length).toBe(sealInvitePreview(dated, ticket, ada).content.length);
   expect(content.length).toBeLessThan(ITEM_BYTES_MAX);
   expect(openInvitePreview(content, ticket)?.preview).toEqual({
     description,
-    pins: pins.slice(0, 11).map(({ author }) => ({ author, text: `${'x'.repeat(999)}…` })),
+    pins: pins.slice(0, 7).map(({ author }) => ({ author, text: `${'語'.repeat(999)}…` })),
   });
 });
