@@ -48,6 +48,8 @@ export class Scenarios {
   readonly #voterSets = new Map<PeerId, Seq>();
   /** Provisional leaders that have given a message a provisional position. */
   readonly #placed = new Set<PeerId>();
+  /** The first message is still to be sent. */
+  #isOpening = false;
   /** Null until the seat race scenario runs. */
   #race: SeatRace | null = null;
   /** The condition that the current scenario is waiting for. */
@@ -109,15 +111,24 @@ export class Scenarios {
 
   /** Sends a first message once the group is healthy, so that the user has one to follow. */
   async open(): Promise<void> {
+    this.#isOpening = true;
+    await this.#untilReady();
+  }
+
+  async #untilReady(): Promise<void> {
     await this.#until(() => this.#isHealthy());
+    if (!this.#isOpening) return;
+    this.#isOpening = false;
     const [first = 1] = this.#host.members();
+    const before = this.#messages.get(first) ?? 0;
     this.#host.act({ kind: 'say', peer: first, text: t.sight.said.lunch });
+    await this.#until(() => this.#isFinalAfter(first, before));
   }
 
   async play(scenario: Scenario): Promise<void> {
     this.stop();
     this.#host.mend();
-    await this.#until(() => this.#isHealthy());
+    await this.#untilReady();
     switch (scenario) {
       case 'leader-dies':
         this.#host.act({ kind: 'kill', peer: this.#highest() });

@@ -299,6 +299,8 @@ function tellLeader(
 ): string {
   const name = nameOf(peer);
   if (isAgain) return `${name} hört wieder ein Quorum und leitet weiter.`;
+  if (promisedBy.length === 0 && voters === 2)
+    return `${name} braucht kein Versprechen: ${quorum(1, 2)}. ${name} leitet.`;
   if (promisedBy.length === 0) {
     return `${name} ist allein schon ein Quorum derer, die abstimmen: ${name} leitet.`;
   }

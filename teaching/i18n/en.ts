@@ -292,6 +292,8 @@ function tellLeader(
 ): string {
   const name = nameOf(peer);
   if (isAgain) return `${name} hears a quorum again and leads on.`;
+  if (promisedBy.length === 0 && voters === 2)
+    return `${name} needs no promise: ${quorum(1, 2)}. ${name} leads.`;
   if (promisedBy.length === 0) return `${name} alone is a quorum of those who vote: ${name} leads.`;
   const all = promisedBy.length + 1;
   return `${people(promisedBy, nameOf)} promised to follow ${name}. With ${name}, ${quorum(all, voters)}: ${name} leads.`;
