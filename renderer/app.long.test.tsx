@@ -312,7 +312,7 @@ describe('the conversation', () => {
     }));
     show({ snapshot: { ...conversation({ members }), pending } });
     expect((await screen.findByRole('log')).textContent).toMatch(
-      /TodayBen Okafor joined, invited by Ann.*HelloChiara joined, invited by Ann$/,
+      /TodayBen Okafor joined through Ann.*HelloChiara joined through Ann$/,
     );
   });
 
@@ -512,7 +512,7 @@ describe('the conversation', () => {
     expect(screen.getByText('Loading earlier messages…')).toBeDefined();
   });
 
-  test('hundreds of elections show only as a gap in the numbers, or as one optional line', async () => {
+  test('hundreds of elections show as one line, which can be switched off', async () => {
     const now = new Date().setHours(12, 0);
     const before = new Date(now).setDate(new Date(now).getDate() - 61);
     const rows = [
@@ -531,15 +531,15 @@ describe('the conversation', () => {
       '304',
     ]);
     expect(log.getAllByRole('separator')).toHaveLength(2);
-    expect(notes()).toEqual(['#1 Ann started the group']);
-    await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
-    await userEvent.click(screen.getByRole('checkbox', { name: 'Show elections in the chat' }));
-    expect(asked(fake, 'saveSettings')).toEqual([watching]);
     expect(notes()).toEqual([
       '#1 Ann started the group',
       '#3 to #302 300 elections · Chiara leads · epoch 4',
       '#305 Chiara leads · epoch 4 · Ben Okafor is away',
     ]);
+    await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
+    await userEvent.click(screen.getByRole('checkbox', { name: 'Show elections in the chat' }));
+    expect(asked(fake, 'saveSettings')).toEqual([settings({ hidesElections: true })]);
+    expect(notes()).toEqual(['#1 Ann started the group']);
   });
 
   test('a long message is collapsed, and can be expanded and collapsed again', async () => {

@@ -42,11 +42,8 @@ test('a command line joins without the form, SIGTERM leaves the group, and the s
   const composer = second.composer;
   await expect.poll(() => composer.inputValue()).toBe('half a thought');
 
-  await first.page.getByRole('tab', { name: t.hood.title }).click();
-  await first.page.getByRole('checkbox', { name: t.hood.showProtocol }).check();
   expect(await second.terminate()).toBe(0);
   await first.conversation.getByText(t.rows.away(['Peer 2'])).waitFor();
-  await first.page.getByRole('tab', { name: t.people.title }).click();
   await first.say('Good night');
   await first.conversation.getByText('Good night').waitFor();
   expect(await first.cancelClose()).toBe(t.closing.question(1, ['Peer 2']));

@@ -233,7 +233,7 @@ function electing(label: string): HealthCase {
  * delay, even if it is a transient one.
  */
 export function healthDisplayDelay(next: GroupHealth | null, shown: GroupHealth | null): number {
-  if (next === null) return 0;
+  if (next === null || (shown === null && next.tone === 'calm')) return 0;
   const isAlreadyShown = shown !== null && shown.displayDelayMs > 0 && shown.kind === next.kind;
   return isAlreadyShown ? 0 : next.displayDelayMs;
 }

@@ -144,9 +144,9 @@ export function describePartnerLastSeen(state: ChatState, now: number): string {
   return partner === null ? '' : describeLastSeen(state, partner.key, now);
 }
 
-/** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name. */
+/** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name, and where ids do that. */
 export function describeNamesake(status: PeerStatus | null, who: PersonKey): string {
-  if (status === null || !namesakesIn(status.members).has(who)) return '';
+  if (status === null || hasTypedIds(status) || !namesakesIn(status.members).has(who)) return '';
   const by = personEntryOf(status, who)?.invitedBy;
   return by === undefined ? '' : t.people.invitedBy(authorName(status, by));
 }

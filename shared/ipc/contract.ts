@@ -539,8 +539,10 @@ export interface Settings {
   readonly language: LanguageChoice;
   readonly theme: Theme;
   readonly statusPanel: boolean;
-  /** Shows elections and voter set changes as rows in the conversation. */
+  /** Shows the protocol's details: election rows, and in touch mode also numbers and the “Under the hood” tab. */
   readonly protocol: boolean;
+  /** The user has switched election rows off. Until then, groups with typed ids show them even without `protocol`. */
+  readonly hidesElections?: boolean | undefined;
   /** The default notification level, for groups that the user is not looking at. Each group can override it. */
   readonly notifications: NotificationLevel;
   /** Notifications show the author and the text. */

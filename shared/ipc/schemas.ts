@@ -94,6 +94,7 @@ export const settings = v.strictObject({
   theme: v.picklist(['system', 'light', 'dark']),
   statusPanel: v.boolean(),
   protocol: v.boolean(),
+  hidesElections: v.optional(v.boolean()),
   notifications: notificationLevel,
   previews: v.boolean(),
   showWriting: v.boolean(),

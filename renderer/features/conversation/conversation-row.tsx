@@ -1,5 +1,5 @@
 /** One row of the conversation, with the dividers above it. */
-import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert } from 'lucide-react';
+import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert, Vote } from 'lucide-react';
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -196,7 +196,8 @@ function RunLine({ run }: { readonly run: ProtocolSummary }) {
       data-seq={from}
       data-kind="protocol"
     >
-      <RowNumber text={`#${from}`} title={numbers} />
+      <Vote className="row-note-icon" size={14} aria-hidden />
+      <RowNumber text={from === to ? numbers : `#${from}–${to}`} title={numbers} />
       <span className="row-note-text">{words}</span>
     </div>
   );

@@ -22,6 +22,7 @@ import {
   ConversationRow,
   type ConversationRowProps,
 } from './conversation-row.tsx';
+import { useElectionRows } from './use-election-rows.ts';
 import { useRowOffset } from './use-row-offset.ts';
 
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
@@ -42,7 +43,7 @@ export function VirtualRows(props: {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
   const dividerIndex = useChat((state) => state.attention.dividerIndex);
-  const { protocol } = useChat((state) => state.app.settings);
+  const protocol = useElectionRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
   const { fade, highlighted } = useJumpHighlight();

@@ -57,7 +57,7 @@ export function ChatWindow(props: {
   const status = useChat((state) => state.status);
   const today = useToday();
   const isRemoved = removerIn(status) !== null;
-  const { language, protocol } = useChat((state) => state.app.settings);
+  const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
   const hostNote = use(HostHint);
   const now = useMemo(
@@ -84,7 +84,7 @@ export function ChatWindow(props: {
         <main className="window-main" aria-label={t.conversation.chat}>
           {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
-            key={`${language} ${protocol}`}
+            key={`${language} ${protocol} ${hidesElections}`}
             self={selfOf(phase)}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}

@@ -8,8 +8,9 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { SettingToggle } from '../settings/setting-toggle.tsx';
+import { useElectionRows } from '../conversation/use-election-rows.ts';
 import { StatusRow } from './status-row.tsx';
 
 export function UnderTheHood() {
@@ -24,11 +25,22 @@ export function UnderTheHood() {
       {/* A diverged peer is part of no quorum, whichever voters return. */}
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
-      {!isTouch && (
-        <SettingToggle name="protocol" label={t.hood.showProtocol} hint={t.hood.showProtocolHint} />
-      )}
+      {!isTouch && <ElectionRowsToggle />}
       {inspects && <WatchButton />}
     </>
+  );
+}
+
+function ElectionRowsToggle() {
+  const { chooseSettings } = useActions();
+  const settings = useChat(({ app }) => app.settings);
+  return (
+    <ToggleField
+      label={t.hood.showProtocol}
+      hint={t.hood.showProtocolHint}
+      checked={useElectionRows()}
+      onChange={(isOn) => chooseSettings({ ...settings, protocol: isOn, hidesElections: !isOn })}
+    />
   );
 }
 

@@ -3,6 +3,7 @@
  * row on every render: nothing here scans the whole conversation.
  */
 import { t } from '../../../shared/i18n/texts.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { MessageId, PeerStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
@@ -324,7 +325,9 @@ function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): 
   if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
-  return isOne ? t.rows.invited(names, authorName(status, by)) : t.rows.joined(names);
+  if (!isOne || status === null) return t.rows.joined(names);
+  // With typed ids, most peers join by a member's address, and nobody has invited them.
+  return t.rows[hasTypedIds(status) ? 'joinedThrough' : 'invited'](names, authorName(status, by));
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */

@@ -1,0 +1,14 @@
+/** Whether elections and voter set changes have rows in the conversation. */
+import { hasTypedIds } from '../../../shared/names.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
+
+/** People who have typed ids came to see them, so there they are the default. */
+export function useElectionRows(): boolean {
+  const isTouch = useIsTouch();
+  return useChat(({ app: { settings }, status }) => {
+    const isDefault =
+      !isTouch && status !== null && status.direct === undefined && hasTypedIds(status);
+    return settings.protocol || (isDefault && settings.hidesElections !== true);
+  });
+}
