@@ -531,12 +531,18 @@ function useLoadedRange(
   const known = virtualizer.range !== null && jumping === null;
   useEffect(() => {
     if (!known || rowCount === 0) return;
-    const moved = moveBand(band, { first, last }, total);
+    const moved = awaitsScrollEvent(virtualizer) ? band : moveBand(band, { first, last }, total);
     // A jump may have replaced the band between the render and this effect.
     if (moved !== band) setBand((now) => (now === band ? moved : now));
     if (first > rowCount) return;
     showRange(Math.max(1, first - LOAD_AHEAD), Math.min(rowCount, last + LOAD_AHEAD));
-  }, [band, first, known, last, rowCount, setBand, showRange, total]);
+  }, [band, first, known, last, rowCount, setBand, showRange, total, virtualizer]);
+}
+
+/** A script has scrolled far, and the virtualizer's range is still that of the old position. */
+function awaitsScrollEvent({ scrollElement, scrollOffset }: RowVirtualizer): boolean {
+  if (scrollElement === null) return false;
+  return Math.abs(scrollElement.scrollTop - (scrollOffset ?? 0)) > scrollElement.clientHeight;
 }
 
 /**
