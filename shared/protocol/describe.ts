@@ -120,32 +120,6 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
     case 'offer':
     case 'want':
       return names(message.ids, nameOf);
-    default:
-      return describeOrdering(message, nameOf);
-  }
-}
-
-type Ordering = Exclude<
-  ProtocolMessage,
-  {
-    readonly kind:
-      | 'heartbeat'
-      | 'election'
-      | 'answer'
-      | 'support'
-      | 'refuse'
-      | 'prepare'
-      | 'promise'
-      | 'reject'
-      | 'coordinator'
-      | 'submit'
-      | 'offer'
-      | 'want';
-  }
->;
-
-function describeOrdering(message: Ordering, nameOf: NameOf): string {
-  switch (message.kind) {
     case 'accept': {
       const { epoch, prev, entries, commitIndex } = message;
       const what = entries.length === 0 ? 'nothing' : describeEntries(entries, nameOf);

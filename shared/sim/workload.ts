@@ -240,18 +240,6 @@ export class Workload implements OperationSource {
         return { kind: 'wall-jump', host, byMs: random.between(-10_000_000, 10_000_000) };
       case 'rename':
         return { kind: 'rename', host };
-      default:
-        return this.#drawRare(at, hosts, { up, fault });
-    }
-  }
-
-  #drawRare(
-    at: number,
-    hosts: readonly Host[],
-    { up, fault }: { readonly up: Host; readonly fault: Fault },
-  ): SimAction {
-    const host = up.index;
-    switch (fault) {
       case 'join':
         return this.#join(hosts, host);
       case 'leave':

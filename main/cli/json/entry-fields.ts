@@ -1,7 +1,7 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
 import { assertNever } from '../../../shared/assert.ts';
 import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
@@ -125,19 +125,6 @@ export function payloadFields(payload: Payload): {
       return { deletes: payload.message };
     case 'hiding':
       return { hides: { message: payload.message, on: payload.isHidden } };
-    default:
-      return groupRecordFields(payload);
-  }
-}
-
-/** The fields of a record that refers to no message and no topic. */
-function groupRecordFields(
-  payload: Exclude<
-    Payload,
-    { kind: 'text' | 'topic-assignment' | 'topic' } | { message: MessageId }
-  >,
-): Readonly<Record<string, unknown>> {
-  switch (payload.kind) {
     case 'group-info':
       return { ...infoFields(payload.change), ...(payload.asAdmin && { asAdmin: true }) };
     case 'member-picture':

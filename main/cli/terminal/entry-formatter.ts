@@ -137,71 +137,58 @@ export class EntryFormatter {
           numberOf: (id) => this.#numberOf(id),
           topicName: (id) => this.#topicName(id),
         });
+      case 'erased':
+        return ': (deleted)';
+      case 'group-name':
+        return ` named the group ${printable(payload.name)}`;
+      case 'member-name':
+        return ` took the name ${printable(payload.name)}`;
+      case 'member-picture':
+        return payload.picture === null ? ' removed their picture' : ' has a new picture';
+      case 'departure':
+        return ' has left the group for good';
+      case 'invite':
+        return payload.device === undefined
+          ? ' made an invite'
+          : ' made an invite for another device';
+      case 'admission':
+        return payload.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
+      case 'revocation':
+        return ' took back an invite';
+      case 'removal':
+        return ' removed somebody';
+      case 'retirement':
+        return ' retired a device';
+      case 'appointment':
+        return ' changed who is an admin';
+      case 'mailbox':
+        return payload.relays.length === 0
+          ? ' switched the mailbox off'
+          : ' chose relays for the mailbox';
+      case 'mailbox-key':
+        return payload.keys === null
+          ? ' stays out of the mailbox'
+          : ' published keys for the mailbox';
+      case 'learner':
+        return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
+      case 'browsers':
+        return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
+      case 'file-servers':
+        return payload.servers.length === 0
+          ? ' switched the file servers off'
+          : ' chose file servers';
+      case 'blob-pointer':
+        return ' left a file on the file servers';
+      case 'checkpoint':
+        return ' vouched for a new voter';
+      case 'features':
+        return ' told the group what their Lockstep can read';
+      case 'unknown':
+        return ' sent something that needs a newer Lockstep';
+      case 'opaque':
+        return ' sent something that has no effect here';
       default:
-        return plainRecordText(payload);
+        return assertNever(payload, 'record');
     }
-  }
-}
-
-/** The text of a record that refers to no message and no topic. */
-function plainRecordText(
-  payload: Exclude<
-    Payload,
-    { kind: 'text' | 'topic-assignment' | 'topic' | 'group-info' } | { message: MessageId }
-  >,
-): string {
-  switch (payload.kind) {
-    case 'erased':
-      return ': (deleted)';
-    case 'group-name':
-      return ` named the group ${printable(payload.name)}`;
-    case 'member-name':
-      return ` took the name ${printable(payload.name)}`;
-    case 'member-picture':
-      return payload.picture === null ? ' removed their picture' : ' has a new picture';
-    case 'departure':
-      return ' has left the group for good';
-    case 'invite':
-      return payload.device === undefined
-        ? ' made an invite'
-        : ' made an invite for another device';
-    case 'admission':
-      return payload.invite.device === undefined ? ' let somebody in' : ' let a linked device in';
-    case 'revocation':
-      return ' took back an invite';
-    case 'removal':
-      return ' removed somebody';
-    case 'retirement':
-      return ' retired a device';
-    case 'appointment':
-      return ' changed who is an admin';
-    case 'mailbox':
-      return payload.relays.length === 0
-        ? ' switched the mailbox off'
-        : ' chose relays for the mailbox';
-    case 'mailbox-key':
-      return payload.keys === null
-        ? ' stays out of the mailbox'
-        : ' published keys for the mailbox';
-    case 'learner':
-      return payload.isLearner ? ' recorded a browser as a member' : ' is no browser';
-    case 'browsers':
-      return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
-    case 'file-servers':
-      return payload.servers.length === 0
-        ? ' switched the file servers off'
-        : ' chose file servers';
-    case 'blob-pointer':
-      return ' left a file on the file servers';
-    case 'checkpoint':
-      return ' vouched for a new voter';
-    case 'features':
-      return ' told the group what their Lockstep can read';
-    case 'unknown':
-      return ' sent something that needs a newer Lockstep';
-    case 'opaque':
-      return ' sent something that has no effect here';
-    default:
-      return assertNever(payload, 'record');
   }
 }
