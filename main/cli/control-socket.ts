@@ -41,8 +41,6 @@ export interface ControlLogBatch {
   readonly entries: string;
   /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
-  /** The pending records by which admins hide messages. Older versions send and read only this field, not `pending`. */
-  readonly hidings?: readonly ControlMessage[];
 }
 
 /**

@@ -22,15 +22,12 @@ export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch
     commit,
     entries: base64(entries),
     pending: base64(serialize(pending)),
-    hidings: pending.filter(({ said }) => said.kind === 'hiding'),
   };
 }
 
-export function pendingIn({ hidings = [], pending }: ControlLogBatch): readonly PendingMessage[] {
-  const messages =
-    pending === undefined
-      ? hidings
-      : (deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[]);
+export function pendingIn({ pending }: ControlLogBatch): readonly PendingMessage[] {
+  if (pending === undefined) return [];
+  const messages = deserialize(Buffer.from(pending, 'base64')) as readonly ControlMessage[];
   return messages.map(({ said, ...message }) => ({
     ...message,
     payload: renamedInList(said, 'look', 'style'),
