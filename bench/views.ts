@@ -1,14 +1,19 @@
 /**
  * `npx node bench/views.ts`: latencies of the view database for a long conversation. Generates a history (once, if
- * --data names a folder), builds its view, reopens it, and searches it. Options: --messages N, --data FOLDER.
+ * --data names a folder), builds its view, reopens it, searches it, exports it and verifies the export.
+ * Options: --messages N, --data FOLDER.
  */
 import './set-up.ts';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import { verifyFile } from '../main/cli/commands/verify.ts';
+import { EXPORT_FORMATS } from '../main/export/formats.ts';
+import { writeFileAtomically } from '../main/platform/fs/atomic-write.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import type { LogStore } from '../main/peer/storage/log-store.ts';
+import type { ExportSource } from '../main/peer/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import type { ViewChange } from '../main/peer/view/view-messages.ts';
 import { type View, ViewClient } from '../main/peer/view/views.ts';
@@ -40,6 +45,7 @@ function ms(value: number): string {
 /** An open view, and the milliseconds from opening until each milestone. */
 interface Opened {
   readonly view: View;
+  readonly rowCount: () => number;
   readonly until: (holds: (change: ViewChange) => boolean) => Promise<number>;
 }
 
@@ -74,7 +80,7 @@ function open(views: ViewClient, store: LogStore): Opened {
       };
       look();
     });
-  return { view, until };
+  return { view, rowCount: () => changes.at(-1)?.change.rowCount ?? 0, until };
 }
 
 const endsWithNewest = ({ rows }: ViewChange): boolean => (rows.at(-1)?.seq ?? 0) >= last - 1;
@@ -161,6 +167,42 @@ for (const query of [
     `search: ${query} (${hits.length} hits)`,
     await timed(10, () => again.view.ask({ kind: 'search', ...question })),
   );
+}
+
+for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
+  const path = join(folder, `export.${name}`);
+  const memory = process.memoryUsage.rss();
+  let most = memory;
+  const source: ExportSource = {
+    title: 'Years',
+    group: Buffer.from(GROUP_ID).toString('hex'),
+    names: new Map(),
+    commit: last,
+    rowCount: again.rowCount(),
+    readEntries: (from) => store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
+    readRows: (from, limit) => again.view.ask({ kind: 'rows', from, limit }),
+    findRows: (ids) => again.view.ask({ kind: 'find', ids }),
+    onRead: () => void (most = Math.max(most, process.memoryUsage.rss())),
+  };
+  const begun = performance.now();
+  const before = performance.eventLoopUtilization();
+  await writeFileAtomically(path, write(source));
+  const { utilization } = performance.eventLoopUtilization(before);
+  const seconds = (performance.now() - begun) / 1_000;
+  const size = statSync(path).size / 1e6;
+  report(
+    `export: ${name}`,
+    `${seconds.toFixed(1)} s, ${size.toFixed(0)} MB, at most ${((most - memory) / 1e6).toFixed(0)} MB more memory, main thread busy ${(utilization * 100).toFixed(0)} %`,
+  );
+  if (name === 'json') {
+    const written = performance.now();
+    const { code } = await verifyFile(path);
+    report(
+      `verified with exit code ${code}`,
+      `${((performance.now() - written) / 1_000).toFixed(1)} s`,
+    );
+  }
+  rmSync(path);
 }
 await again.view.close();
 await views.close();
