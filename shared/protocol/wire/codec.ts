@@ -8,7 +8,7 @@
  * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs and other
  * integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists prefixed by a count.
  */
-import { assert, assertNever } from '../../assert.ts';
+import { assert } from '../../assert.ts';
 import { VOTERS_MAX } from '../../model.ts';
 import { err, ok, type Result } from '../../result.ts';
 import { ByteReader } from './byte-reader.ts';
@@ -43,33 +43,214 @@ export {
   groupHash,
 } from './entry-codec.ts';
 
-/** Kind bytes. Those from 0xe0 belong to presence.ts, those from 0xf0 to connection-level frames. */
-const KIND = {
-  heartbeat: 0x01,
-  election: 0x02,
-  answer: 0x03,
-  support: 0x04,
-  refuse: 0x05,
-  prepare: 0x06,
-  promise: 0x07,
-  reject: 0x08,
-  coordinator: 0x09,
-  submit: 0x0a,
-  offer: 0x0b,
-  want: 0x0c,
-  accept: 0x0d,
-  ack: 0x0e,
-  behind: 0x0f,
-  tentative: 0x10,
-  fetch: 0x11,
-  entries: 0x12,
-  join: 0x13,
-  'join-refused': 0x14,
-  leave: 0x15,
-  addresses: 0x16,
-} as const satisfies Record<ProtocolMessage['kind'], number>;
+type Kind = ProtocolMessage['kind'];
+type MessageOf<K extends Kind> = Extract<ProtocolMessage, { kind: K }>;
 
-type MessageOf<K extends ProtocolMessage['kind']> = Extract<ProtocolMessage, { kind: K }>;
+interface Codec<Message> {
+  /** The kind byte. Those from 0xe0 belong to presence.ts, those from 0xf0 to connection-level frames. */
+  readonly code: number;
+  readonly write: (w: ByteWriter, message: Message) => void;
+  readonly read: (r: ByteReader) => Message;
+}
+
+const CODECS: { readonly [K in Kind]: Codec<MessageOf<K>> } = {
+  heartbeat: { code: 0x01, write: writeHeartbeat, read: readHeartbeat },
+  election: {
+    code: 0x02,
+    write: (w, message) => {
+      w.u53(message.round);
+      writePosition(w, message.last);
+      writeElectorate(w, message.list);
+    },
+    read: (r) => {
+      const round = r.u53();
+      const last = readPosition(r);
+      const list = readElectorate(r);
+      if (list.length === 0 && last.seq > 0) r.fail('empty list of voters');
+      return { kind: 'election', round, last, list };
+    },
+  },
+  answer: {
+    code: 0x03,
+    write: (w, message) => w.u53(message.round),
+    read: (r) => ({ kind: 'answer', round: r.u53() }),
+  },
+  support: {
+    code: 0x04,
+    write: (w, message) => {
+      w.u53(message.round);
+      writeLogView(w, message);
+    },
+    read: (r) => ({ kind: 'support', round: r.u53(), ...readLogView(r) }),
+  },
+  refuse: {
+    code: 0x05,
+    write: (w, message) => {
+      w.u53(message.round);
+      w.peer(message.leader);
+    },
+    read: (r) => ({ kind: 'refuse', round: r.u53(), leader: r.peer() }),
+  },
+  prepare: {
+    code: 0x06,
+    write: (w, message) => writeEpoch(w, message.epoch),
+    read: (r) => ({ kind: 'prepare', epoch: readEpoch(r) }),
+  },
+  promise: {
+    code: 0x07,
+    write: (w, message) => {
+      writeEpoch(w, message.epoch);
+      writeLogView(w, message);
+    },
+    read: (r) => ({ kind: 'promise', epoch: readEpoch(r), ...readLogView(r) }),
+  },
+  reject: {
+    code: 0x08,
+    write: (w, message) => {
+      writeEpoch(w, message.epoch);
+      writeEpoch(w, message.promised);
+      w.peerOrZero(message.leader ?? 0);
+    },
+    read: (r) => {
+      const epoch = readEpoch(r);
+      const promised = readEpoch(r);
+      const leader = r.peerOrZero();
+      return { kind: 'reject', epoch, promised, leader: leader === 0 ? null : leader };
+    },
+  },
+  coordinator: {
+    code: 0x09,
+    write: (w, message) => {
+      w.u8(message.lead.kind === 'established' ? 1 : 0);
+      if (message.lead.kind === 'established') writeEpoch(w, message.lead.epoch);
+      else writeRun(w, message.lead.run);
+    },
+    read: (r) => {
+      const lead = r.flag()
+        ? ({ kind: 'established', epoch: readEpoch(r) } as const)
+        : ({ kind: 'provisional', run: readRun(r) } as const);
+      return { kind: 'coordinator', lead };
+    },
+  },
+  submit: {
+    code: 0x0a,
+    write: (w, message) => writeMessages(w, message.messages),
+    read: (r) => ({ kind: 'submit', messages: readMessages(r) }),
+  },
+  offer: {
+    code: 0x0b,
+    write: (w, message) => writeIds(w, message.ids),
+    read: (r) => ({ kind: 'offer', ids: readIds(r) }),
+  },
+  want: {
+    code: 0x0c,
+    write: (w, message) => writeIds(w, message.ids),
+    read: (r) => ({ kind: 'want', ids: readIds(r) }),
+  },
+  accept: {
+    code: 0x0d,
+    write: (w, message) => {
+      writeEpoch(w, message.epoch);
+      w.u53(message.commitIndex);
+      writePosition(w, message.prev);
+      writeEntries(w, message.prev, message.entries);
+    },
+    read: (r) => {
+      const epoch = readEpoch(r);
+      const commitIndex = r.u53();
+      const prev = readPosition(r);
+      return { kind: 'accept', epoch, prev, entries: readEntries(r, prev), commitIndex };
+    },
+  },
+  ack: {
+    code: 0x0e,
+    write: (w, message) => {
+      writeEpoch(w, message.epoch);
+      w.u53(message.seq);
+    },
+    read: (r) => ({ kind: 'ack', epoch: readEpoch(r), seq: r.u53() }),
+  },
+  behind: {
+    code: 0x0f,
+    write: (w, message) => {
+      writeEpoch(w, message.epoch);
+      writePosition(w, message.last);
+      w.u53(message.commitIndex);
+    },
+    read: (r) => ({
+      kind: 'behind',
+      epoch: readEpoch(r),
+      last: readPosition(r),
+      commitIndex: r.u53(),
+    }),
+  },
+  tentative: {
+    code: 0x10,
+    write: (w, message) => {
+      writeRun(w, message.run);
+      w.u53(message.from);
+      writeMessages(w, message.messages);
+    },
+    read: (r) => {
+      const run = readRun(r);
+      const from = r.u53();
+      const messages = readMessages(r);
+      if (from + messages.length > Number.MAX_SAFE_INTEGER) r.fail('place beyond 2^53');
+      return { kind: 'tentative', run, from, messages };
+    },
+  },
+  fetch: {
+    code: 0x11,
+    write: (w, message) => {
+      w.u53(message.request);
+      writePosition(w, message.after);
+      w.u8(message.epoch === null ? 0 : 1);
+      if (message.epoch !== null) writeEpoch(w, message.epoch);
+    },
+    read: (r) => {
+      const request = r.u53();
+      const after = readPosition(r);
+      return { kind: 'fetch', request, after, epoch: r.flag() ? readEpoch(r) : null };
+    },
+  },
+  entries: {
+    code: 0x12,
+    write: (w, message) => {
+      w.u53(message.request);
+      w.u8(message.matched ? 1 : 0);
+      w.u53(message.commitIndex);
+      writePosition(w, message.prev);
+      writeEntries(w, message.prev, message.entries);
+    },
+    read: (r) => {
+      const request = r.u53();
+      const matched = r.flag();
+      const commitIndex = r.u53();
+      const prev = readPosition(r);
+      const entries = readEntries(r, prev);
+      if (!matched && entries.length > 0) r.fail('entries that do not match');
+      return { kind: 'entries', request, matched, prev, entries, commitIndex };
+    },
+  },
+  join: {
+    code: 0x13,
+    write: (w, message) => writeMember(w, message.member),
+    read: (r) => ({ kind: 'join', member: readMember(r) }),
+  },
+  'join-refused': {
+    code: 0x14,
+    write: () => {},
+    read: () => ({ kind: 'join-refused', code: 'ID_TAKEN' }),
+  },
+  leave: { code: 0x15, write: () => {}, read: () => ({ kind: 'leave' }) },
+  addresses: {
+    code: 0x16,
+    write: (w, message) => writeMemberRows(w, message.members),
+    read: (r) => ({ kind: 'addresses', members: readMemberRows(r) }),
+  },
+};
+
+const READERS = new Map(Object.values(CODECS).map(({ code, read }) => [code, read]));
 
 /** First kind byte of connection-level frames. */
 export const CONNECTION_KINDS_FROM = 0xf0;
@@ -81,125 +262,24 @@ const shared = new ByteWriter();
  * that breaks the rules of the layout (ids, lengths, order of lists) is a bug and is asserted.
  */
 export function encodeMessage(message: ProtocolMessage, headroom = 0): Uint8Array {
+  const { code, write } = CODECS[message.kind] as Codec<ProtocolMessage>;
   shared.reset(headroom);
-  shared.u8(KIND[message.kind]);
-  writeFields(shared, message);
+  shared.u8(code);
+  write(shared, message);
   return shared.take();
 }
 
-function writeFields(w: ByteWriter, message: ProtocolMessage): void {
-  switch (message.kind) {
-    case 'accept':
-      writeEpoch(w, message.epoch);
-      w.u53(message.commitIndex);
-      writePosition(w, message.prev);
-      writeEntries(w, message.prev, message.entries);
-      return;
-    case 'ack':
-      writeEpoch(w, message.epoch);
-      w.u53(message.seq);
-      return;
-    case 'submit':
-      writeMessages(w, message.messages);
-      return;
-    case 'heartbeat':
-      writeHeartbeat(w, message);
-      return;
-    case 'offer':
-    case 'want':
-      writeIds(w, message.ids);
-      return;
-    case 'tentative':
-      writeRun(w, message.run);
-      w.u53(message.from);
-      writeMessages(w, message.messages);
-      return;
-    case 'fetch':
-    case 'entries':
-    case 'behind':
-      writeCatchUp(w, message);
-      return;
-    case 'join':
-      writeMember(w, message.member);
-      return;
-    case 'addresses':
-      writeMemberRows(w, message.members);
-      return;
-    case 'join-refused':
-    case 'leave':
-      return;
-    default:
-      writeElection(w, message);
-  }
-}
-
-type ElectionMessage = MessageOf<
-  'election' | 'answer' | 'support' | 'refuse' | 'prepare' | 'promise' | 'reject' | 'coordinator'
->;
-
-function writeElection(w: ByteWriter, message: ElectionMessage): void {
-  switch (message.kind) {
-    case 'election':
-      w.u53(message.round);
-      writePosition(w, message.last);
-      writeElectorate(w, message.list);
-      return;
-    case 'answer':
-      w.u53(message.round);
-      return;
-    case 'support':
-      w.u53(message.round);
-      writeLogView(w, message);
-      return;
-    case 'refuse':
-      w.u53(message.round);
-      w.peer(message.leader);
-      return;
-    case 'prepare':
-      writeEpoch(w, message.epoch);
-      return;
-    case 'promise':
-      writeEpoch(w, message.epoch);
-      writeLogView(w, message);
-      return;
-    case 'reject':
-      writeEpoch(w, message.epoch);
-      writeEpoch(w, message.promised);
-      w.peerOrZero(message.leader ?? 0);
-      return;
-    case 'coordinator':
-      w.u8(message.lead.kind === 'established' ? 1 : 0);
-      if (message.lead.kind === 'established') writeEpoch(w, message.lead.epoch);
-      else writeRun(w, message.lead.run);
-      return;
-    default:
-      assertNever(message, 'message');
-  }
-}
-
-function writeCatchUp(w: ByteWriter, message: MessageOf<'fetch' | 'entries' | 'behind'>): void {
-  switch (message.kind) {
-    case 'fetch':
-      w.u53(message.request);
-      writePosition(w, message.after);
-      w.u8(message.epoch === null ? 0 : 1);
-      if (message.epoch !== null) writeEpoch(w, message.epoch);
-      return;
-    case 'entries':
-      w.u53(message.request);
-      w.u8(message.matched ? 1 : 0);
-      w.u53(message.commitIndex);
-      writePosition(w, message.prev);
-      writeEntries(w, message.prev, message.entries);
-      return;
-    case 'behind':
-      writeEpoch(w, message.epoch);
-      writePosition(w, message.last);
-      w.u53(message.commitIndex);
-      return;
-    default:
-      assertNever(message, 'message');
-  }
+/**
+ * Decodes one frame's payload, or returns the reason why it is invalid. Trailing fields added by a later version are
+ * ignored.
+ */
+export function decodeMessage(bytes: Uint8Array): Result<ProtocolMessage, string> {
+  const reader = new ByteReader(bytes);
+  const kind = reader.u8();
+  const read = READERS.get(kind);
+  if (read === undefined) return err(bytes.length === 0 ? 'empty frame' : 'unknown kind');
+  const message = read(reader);
+  return reader.error === null ? ok(message) : err(reader.error);
 }
 
 const ESTABLISHED = 0x01;
@@ -276,59 +356,6 @@ function writeLogView(w: ByteWriter, view: LogSummary): void {
   }
 }
 
-/**
- * Decodes one frame's payload, or returns the reason why it is invalid. Trailing fields added by a later version are
- * ignored.
- */
-export function decodeMessage(bytes: Uint8Array): Result<ProtocolMessage, string> {
-  const reader = new ByteReader(bytes);
-  const kind = reader.u8();
-  const read = READERS[kind];
-  if (read === undefined) return err(bytes.length === 0 ? 'empty frame' : 'unknown kind');
-  const message = read(reader);
-  return reader.error === null ? ok(message) : err(reader.error);
-}
-
-const READERS: readonly (((r: ByteReader) => ProtocolMessage) | undefined)[] = readersByKind({
-  heartbeat: readHeartbeat,
-  election: readElection,
-  answer: (r) => ({ kind: 'answer', round: r.u53() }),
-  support: (r) => ({ kind: 'support', round: r.u53(), ...readLogView(r) }),
-  refuse: (r) => ({ kind: 'refuse', round: r.u53(), leader: r.peer() }),
-  prepare: (r) => ({ kind: 'prepare', epoch: readEpoch(r) }),
-  promise: (r) => ({ kind: 'promise', epoch: readEpoch(r), ...readLogView(r) }),
-  reject: readReject,
-  coordinator: readCoordinator,
-  submit: (r) => ({ kind: 'submit', messages: readMessages(r) }),
-  offer: (r) => ({ kind: 'offer', ids: readIds(r) }),
-  want: (r) => ({ kind: 'want', ids: readIds(r) }),
-  accept: readAccept,
-  ack: (r) => ({ kind: 'ack', epoch: readEpoch(r), seq: r.u53() }),
-  behind: (r) => ({
-    kind: 'behind',
-    epoch: readEpoch(r),
-    last: readPosition(r),
-    commitIndex: r.u53(),
-  }),
-  tentative: readTentative,
-  fetch: readFetch,
-  entries: readEntriesMessage,
-  join: (r) => ({ kind: 'join', member: readMember(r) }),
-  'join-refused': () => ({ kind: 'join-refused', code: 'ID_TAKEN' }),
-  leave: () => ({ kind: 'leave' }),
-  addresses: (r) => ({ kind: 'addresses', members: readMemberRows(r) }),
-});
-
-type Readers = { readonly [K in ProtocolMessage['kind']]: (r: ByteReader) => MessageOf<K> };
-
-function readersByKind(readers: Readers): ((r: ByteReader) => ProtocolMessage)[] {
-  const table: ((r: ByteReader) => ProtocolMessage)[] = [];
-  for (const [kind, read] of Object.entries(readers)) {
-    table[KIND[kind as ProtocolMessage['kind']]] = read;
-  }
-  return table;
-}
-
 function readHeartbeat(r: ByteReader): MessageOf<'heartbeat'> {
   const flags = r.u8();
   if (flags > 0x3f) r.fail('unknown flags of a heartbeat');
@@ -375,14 +402,6 @@ function readHears(r: ByteReader): number[] {
   return hears;
 }
 
-function readElection(r: ByteReader): MessageOf<'election'> {
-  const round = r.u53();
-  const last = readPosition(r);
-  const list = readElectorate(r);
-  if (list.length === 0 && last.seq > 0) r.fail('empty list of voters');
-  return { kind: 'election', round, last, list };
-}
-
 /** A peer has no voter set while its log is empty, or just after it has followed a fork. */
 function readLogView(r: ByteReader): LogSummary {
   const last = readPosition(r);
@@ -406,20 +425,6 @@ function readElectorate(r: ByteReader): VoterIds {
   return list;
 }
 
-function readReject(r: ByteReader): MessageOf<'reject'> {
-  const epoch = readEpoch(r);
-  const promised = readEpoch(r);
-  const leader = r.peerOrZero();
-  return { kind: 'reject', epoch, promised, leader: leader === 0 ? null : leader };
-}
-
-function readCoordinator(r: ByteReader): MessageOf<'coordinator'> {
-  const lead = r.flag()
-    ? ({ kind: 'established', epoch: readEpoch(r) } as const)
-    : ({ kind: 'provisional', run: readRun(r) } as const);
-  return { kind: 'coordinator', lead };
-}
-
 function readRun(r: ByteReader): ProvisionalRun {
   return { leader: r.peer(), nonce: r.u32(), counter: r.u53() };
 }
@@ -430,35 +435,4 @@ function readIds(r: ByteReader): string[] {
   const ids: string[] = [];
   for (let i = 0; i < count; i++) ids.push(r.uuid());
   return ids;
-}
-
-function readAccept(r: ByteReader): MessageOf<'accept'> {
-  const epoch = readEpoch(r);
-  const commitIndex = r.u53();
-  const prev = readPosition(r);
-  return { kind: 'accept', epoch, prev, entries: readEntries(r, prev), commitIndex };
-}
-
-function readTentative(r: ByteReader): MessageOf<'tentative'> {
-  const run = readRun(r);
-  const from = r.u53();
-  const messages = readMessages(r);
-  if (from + messages.length > Number.MAX_SAFE_INTEGER) r.fail('place beyond 2^53');
-  return { kind: 'tentative', run, from, messages };
-}
-
-function readFetch(r: ByteReader): MessageOf<'fetch'> {
-  const request = r.u53();
-  const after = readPosition(r);
-  return { kind: 'fetch', request, after, epoch: r.flag() ? readEpoch(r) : null };
-}
-
-function readEntriesMessage(r: ByteReader): MessageOf<'entries'> {
-  const request = r.u53();
-  const matched = r.flag();
-  const commitIndex = r.u53();
-  const prev = readPosition(r);
-  const entries = readEntries(r, prev);
-  if (!matched && entries.length > 0) r.fail('entries that do not match');
-  return { kind: 'entries', request, matched, prev, entries, commitIndex };
 }
