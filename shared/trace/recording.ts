@@ -1,6 +1,6 @@
 /**
  * The recording format: a header line that names the format, then one trace event per line as JSON. Recordings are
- * untrusted input, so every event is validated before it is drawn.
+ * untrusted input, so every event is validated before it is drawn. events.ts infers its types from these schemas.
  */
 import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
@@ -30,7 +30,9 @@ const cells = v.array(
     epoch,
     content: v.variant('kind', [
       v.object({ kind: kind('message'), message: words }),
+      /** A new voter set. */
       v.object({ kind: kind('voters'), voters: numbers }),
+      /** A leader's first entry in its epoch. */
       v.object({ kind: kind('leader') }),
     ]),
   }),
@@ -41,12 +43,15 @@ const content = v.variant('kind', [
   v.object({ kind: kind('refuse'), leader: number }),
   v.object({ kind: kind('election', 'answer', 'support') }),
   v.object({ kind: kind('prepare', 'promise'), epoch }),
+  /** `established` is false for a leader without a quorum. */
   v.object({ kind: kind('coordinator'), established: v.boolean() }),
   v.object({ kind: kind('submit'), messages: list }),
   v.object({ kind: kind('offer', 'want'), count: number }),
+  /** Replicates entries; with no entries it only carries the commit index. */
   v.object({ kind: kind('accept'), cells, final: number }),
   v.object({ kind: kind('ack'), seq: number }),
   v.object({ kind: kind('behind'), last: number }),
+  /** A provisional order, starting at position `from`. */
   v.object({ kind: kind('tentative'), from: number, messages: list }),
   v.object({ kind: kind('fetch'), after: number }),
   v.object({ kind: kind('entries'), cells }),
@@ -55,24 +60,31 @@ const content = v.variant('kind', [
 
 const standing = v.object({
   role: kind('leader', 'follower', 'candidate'),
+  /** The leader that the peer follows, or the peer itself if it leads; null without a leader. */
   leader: v.nullable(number),
+  /** The leader has a quorum. */
   established: v.boolean(),
   epoch,
   voters: numbers,
+  /** Peers with a working connection in both directions. */
   connected: numbers,
+  /** Peers that have been silent for too long. */
   suspects: numbers,
 });
 
 const peerHealth = v.object({
   of: number,
   isConnected: v.boolean(),
+  /** Phi accrual suspicion level: at 8 the other peer is suspected. */
   phi: number,
+  /** The last round trip, milliseconds; null before the first. */
   rttMs: v.nullable(number),
 });
 
 const ofPeer = { at: number, peer: number };
 
 const ofPeers = [
+  /** The process starts from its persisted state. */
   v.object({
     ...ofPeer,
     kind: kind('begins'),
@@ -83,21 +95,34 @@ const ofPeers = [
     waiting: list,
   }),
   v.object({ ...ofPeer, kind: kind('ends'), how: kind('crashed', 'left', 'refused') }),
-  v.object({ ...ofPeer, kind: kind('freezes', 'thaws') }),
+  /** The process is paused and sends nothing. */
+  v.object({ ...ofPeer, kind: kind('freezes') }),
+  v.object({ ...ofPeer, kind: kind('thaws') }),
+  /** The peer's user submits a message. */
   v.object({ ...ofPeer, kind: kind('writes'), id: text, text }),
   v.object({ ...ofPeer, kind: kind('link-up'), with: number }),
+  /** `refused`: the connection was refused, so the remote process has exited. */
   v.object({ ...ofPeer, kind: kind('link-down'), with: number, refused: v.boolean() }),
+  /**
+   * The log is truncated after `after`, then `cells` are appended. They are not persisted yet. Their messages leave the
+   * pending set.
+   */
   v.object({ ...ofPeer, kind: kind('logs'), write: number, after: v.nullable(number), cells }),
+  /** Every write up to this one is on disk. */
   v.object({ ...ofPeer, kind: kind('stores'), upTo: number }),
   v.object({ ...ofPeer, kind: kind('finds-final'), seq: number }),
+  /** Messages enter the peer's pending set. */
   v.object({ ...ofPeer, kind: kind('waits'), write: number, words: list }),
+  /** A message gets a position in the provisional order. */
   v.object({ ...ofPeer, kind: kind('places'), id: text, place: number }),
   v.object({ ...ofPeer, kind: kind('stands'), standing }),
+  /** Failure detector readings, sampled a few times a second. */
   v.object({ ...ofPeer, kind: kind('hears'), others: v.array(peerHealth) }),
 ] as const;
 
-const traceEvent = v.variant('kind', [
+export const traceEvent = v.variant('kind', [
   ...ofPeers,
+  /** The activity of an untraced peer, as a traced peer infers it. */
   v.object({
     ...ofPeer,
     kind: kind('seems'),
@@ -108,15 +133,20 @@ const traceEvent = v.variant('kind', [
   v.object({
     at: number,
     kind: kind('sent'),
+    /** Unique within a trace. */
     frame: number,
     from: number,
     to: number,
     content,
+    /** Expected arrival time; null if unknown. */
     due: v.nullable(number),
   }),
   v.object({ at: number, kind: kind('arrived'), frame: number }),
   v.object({ at: number, kind: kind('lost'), frame: number, byHand: v.boolean() }),
+  // The rest are events in the peers' environment. Only the simulator and the lab emit them.
+  /** A network partition: only peers on the same side reach each other. A single side means healed. */
   v.object({ at: number, kind: kind('splits'), sides: v.array(numbers) }),
+  /** The condition of one direction of a connection changes. */
   v.object({
     at: number,
     kind: kind('treats'),
@@ -124,18 +154,23 @@ const traceEvent = v.variant('kind', [
     to: number,
     how: kind('whole', 'slow', 'lossy', 'cut'),
   }),
+  /** The invariant checkers' verdict on the run so far. */
   v.object({
     at: number,
     kind: kind('judged'),
+    /** Messages that are final on at least one peer. */
     final: number,
+    /** Messages that were accepted and are not final yet. */
     open: number,
+    /** The checker's description of the first violated invariant; null if there is none. */
     broken: v.nullable(text),
   }),
+  /** An annotation by the program that drives the group, such as a fault that it injects. */
   v.object({ at: number, kind: kind('notes'), text }),
-]) satisfies v.GenericSchema<unknown, TraceEvent>;
+]);
 
 /** The events that a node reports, without its inferences about other peers. */
-const reportedEvent = v.variant('kind', [
+export const reportedEvent = v.variant('kind', [
   ...ofPeers,
   v.object({
     ...ofPeer,
@@ -144,7 +179,7 @@ const reportedEvent = v.variant('kind', [
   }),
   v.object({ ...ofPeer, kind: kind('sends'), to: number, content }),
   v.object({ ...ofPeer, kind: kind('gets'), from: number, content }),
-]) satisfies v.GenericSchema<unknown, ReportedTraceEvent>;
+]);
 
 /** Parses the events that another member's node shares; null if they are invalid. */
 export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[] | null {

@@ -3,6 +3,7 @@
  * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
  */
 import * as v from 'valibot';
+import type { Inferred } from '../../../shared/inferred.ts';
 import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
 import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
 import {
@@ -32,14 +33,12 @@ const NAMES_IN_FILE = Object.fromEntries(
 
 type NameInCode<Key> = Key extends keyof typeof NAMES_IN_CODE ? (typeof NAMES_IN_CODE)[Key] : Key;
 type Renamed<Value> = { readonly [Key in keyof Value as NameInCode<Key>]: Value[Key] };
-type DeepReadonly<Value> = { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> };
-type Stored<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>;
 
 /** A stored group: enough to reopen it, and to list it before it is open. */
-export type GroupSettings = Renamed<Stored<typeof groupSchema>>;
+export type GroupSettings = Renamed<Inferred<typeof groupSchema>>;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
-export type StoredJoin = Stored<typeof joinSchema>;
+export type StoredJoin = Inferred<typeof joinSchema>;
 
 /** Another member's state when last online. */
 export interface LastKnownMember extends LastSeen {
@@ -50,13 +49,13 @@ export interface LastKnownMember extends LastSeen {
 }
 
 /** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
-export type Bookmark = Stored<typeof bookmarkSchema>;
+export type Bookmark = Inferred<typeof bookmarkSchema>;
 
 /** The window's bounds, in screen coordinates. */
 export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
 
 /** The content of the settings file, with the file's keys. */
-export type SettingsJson = Stored<typeof settingsContentSchema>;
+export type SettingsJson = Inferred<typeof settingsContentSchema>;
 
 /** The content of the settings file, with the code's names. */
 export type SettingsContent = Renamed<Omit<SettingsJson, 'groups'>> & {
