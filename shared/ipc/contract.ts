@@ -2,7 +2,7 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
-import type { LanguageChoice } from '../i18n/texts.ts';
+import type { Inferred } from '../inferred.ts';
 import type { InvitePeople } from '../invites/people.ts';
 import type { TurnedAway } from '../invites/turned-away.ts';
 import type { EarlyMessage } from '../mailbox/early-message.ts';
@@ -28,6 +28,7 @@ import type { SeatEvent } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
+import type { draftTarget, joinForm, newIdentity, settings, startForm } from './schemas.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -62,29 +63,16 @@ export interface PeerProfile {
 }
 
 /** The fields that starting and joining have in common. */
-export interface NewIdentity extends Omit<PeerProfile, 'id'> {
-  /** Null lets the app choose the id. */
-  readonly id: PeerId | null;
-}
+export type NewIdentity = Inferred<typeof newIdentity>;
 
 /** Starting a group. */
-export interface StartForm extends NewIdentity {
-  /** The group's name; empty if it has none yet. */
-  readonly groupName: string;
-}
+export type StartForm = Inferred<typeof startForm>;
 
 /**
  * Joining needs an invite link, or a seed address with a code. The code is not needed if another of the user's peers on
  * this machine is a member.
  */
-export interface JoinForm extends NewIdentity {
-  /** `host:port` or `id:host:port`; empty when an invite is given. */
-  readonly seed: string;
-  /** Invite link; empty when a seed is given. */
-  readonly invite: string;
-  /** A short code that a member has read out; empty if another of the user's peers on this machine is a member. */
-  readonly code: string;
-}
+export type JoinForm = Inferred<typeof joinForm>;
 
 /** The state of the start screen. */
 export interface StartView {
@@ -479,16 +467,7 @@ export interface LastSeen {
 }
 
 /** The target of a draft: a message that it replies to or edits. */
-export type DraftTarget =
-  | { readonly kind: 'reply'; readonly message: MessageId }
-  | {
-      readonly kind: 'edit';
-      readonly message: MessageId;
-      /** The message's current text. */
-      readonly text: string;
-      /** The edited text so far. The draft of a new message is kept separately. */
-      readonly typed: string;
-    };
+export type DraftTarget = Inferred<typeof draftTarget>;
 
 /** Everything that a window needs to draw one group, also after a reload. */
 export interface GroupSnapshot {
@@ -535,44 +514,7 @@ export interface FileUsage {
   readonly isFull: boolean;
 }
 
-export interface Settings {
-  readonly language: LanguageChoice;
-  readonly theme: Theme;
-  readonly statusPanel: boolean;
-  /** Shows the protocol's details: election rows, and in touch mode also numbers and the “Under the hood” tab. */
-  readonly protocol: boolean;
-  /** The user has switched election rows off. Until then, groups with typed ids show them even without `protocol`. */
-  readonly hidesElections?: boolean | undefined;
-  /** The default notification level, for groups that the user is not looking at. Each group can override it. */
-  readonly notifications: NotificationLevel;
-  /** Notifications show the author and the text. */
-  readonly previews: boolean;
-  /** Sends and shows typing indicators. */
-  readonly showWriting: boolean;
-  /** Sends and shows read receipts. */
-  readonly showReading: boolean;
-  /** Shares this peer's protocol trace with members who open the inspector. */
-  readonly shareProtocol: boolean;
-  /** Local discovery: finds members and advertised groups on the local network, and can be found there. */
-  readonly nearby: boolean;
-  /** Spell checking in the composer. */
-  readonly spelling: boolean;
-  /** Offers a link preview when the user types a link. The site is contacted only after a click. */
-  readonly linkPreviews: boolean;
-  /** Closing the window keeps the app running in the tray, where the system has one. */
-  readonly keepRunning: boolean;
-  /** Starts the app at login, without a window. */
-  readonly startAtLogin: boolean;
-  /**
-   * Implies the two settings above, and blocks sleep while on mains power, so that the group has a peer that is always
-   * online. Null until the user has been offered it.
-   */
-  readonly alwaysOn: boolean | null;
-  readonly textSize: (typeof TEXT_SIZES)[number];
-  readonly fileRoom: (typeof FILE_QUOTAS_GB)[number];
-  /** The URL of the website that invitations point to; overrides the build's default. */
-  readonly site?: string | undefined;
-}
+export type Settings = Inferred<typeof settings>;
 
 /** The data for a link preview. */
 export interface LinkPreviewData {

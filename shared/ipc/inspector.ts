@@ -2,25 +2,14 @@
  * The IPC contract of the inspector, lab and recording windows. Such a window can read trace events, save them, and
  * control the lab's peers. It has no other access to the app.
  */
-import type { MessageId, PeerId } from '../model.ts';
-import type { TraceEvent, ConnectionCondition } from '../trace/events.ts';
+import type { MessageId } from '../model.ts';
+import type { TraceEvent } from '../trace/events.ts';
 import type { Language } from '../i18n/texts.ts';
+import type { Inferred } from '../inferred.ts';
+import type { labAction } from './lab-action.ts';
 
 /** An action on the lab's peers. */
-export type LabAction =
-  | { readonly kind: 'say'; readonly peer: PeerId; readonly text: string }
-  /** `cross` moves the peer to the other side of a network partition, or back. */
-  | { readonly kind: 'kill' | 'start' | 'pause' | 'resume' | 'cross'; readonly peer: PeerId }
-  /** Sets the network condition from `from` to `to`; the opposite direction is separate. */
-  | {
-      readonly kind: 'treat';
-      readonly from: PeerId;
-      readonly to: PeerId;
-      readonly how: ConnectionCondition;
-    }
-  /** Adds a new peer to the group. */
-  | { readonly kind: 'join' }
-  | { readonly kind: 'play'; readonly scenario: Scenario };
+export type LabAction = Inferred<typeof labAction>;
 
 export const SCENARIOS = [
   'leader-dies',

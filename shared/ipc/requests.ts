@@ -49,8 +49,8 @@ import {
   fileMetadataFields,
   inviteReach,
   group,
-  peerProfile,
   integer,
+  joinForm,
   key,
   line,
   link,
@@ -61,6 +61,7 @@ import {
   option,
   positiveInteger,
   settings,
+  startForm,
   text,
   topic,
 } from './schemas.ts';
@@ -474,8 +475,8 @@ export const WINDOW_REQUESTS = {
 
 /** Starting and joining; handled by main/peer/groups/window/start-screen.ts. */
 export const START_SCREEN_REQUESTS = {
-  startGroup: ask({ ...peerProfile, groupName: line }, formOutcome<null>),
-  joinGroup: ask({ ...peerProfile, seed: line, invite: link, code: line }, formOutcome<null>),
+  startGroup: ask(startForm.entries, formOutcome<null>),
+  joinGroup: ask(joinForm.entries, formOutcome<null>),
   /** Cancels an unfinished join and returns to the start screen. */
   cancelJoin: inGroup({}, done),
   /** Shows the start screen prefilled with an invite to rejoin this group. */

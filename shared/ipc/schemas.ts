@@ -41,12 +41,29 @@ export function listOf<Item extends v.GenericSchema>(item: Item, max: number) {
   return v.pipe(v.array(item), v.maxLength(max), v.readonly());
 }
 
-export const peerProfile = {
+export const newIdentity = v.strictObject({
+  /** Null lets the app choose the id. */
   id: v.nullable(integer(1, PEER_ID_MAX)),
   name: line,
   host: line,
   port: integer(0, 65_535),
-};
+});
+
+export const startForm = v.strictObject({
+  ...newIdentity.entries,
+  /** The group's name; empty if it has none yet. */
+  groupName: line,
+});
+
+export const joinForm = v.strictObject({
+  ...newIdentity.entries,
+  /** `host:port` or `id:host:port`; empty when an invite is given. */
+  seed: line,
+  /** Invite link; empty when a seed is given. */
+  invite: link,
+  /** A short code that a member has read out; empty if another of the user's peers on this machine is a member. */
+  code: line,
+});
 
 /** A group's folder name. It becomes part of paths, so it must not allow traversal. */
 export const group = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
@@ -82,35 +99,57 @@ export const linkPreview = v.strictObject({
 
 export const draftTarget = v.variant('kind', [
   v.strictObject({ kind: v.literal('reply'), message }),
-  v.strictObject({ kind: v.literal('edit'), message, text, typed: text }),
+  v.strictObject({
+    kind: v.literal('edit'),
+    message,
+    /** The message's current text. */
+    text,
+    /** The edited text so far. The draft of a new message is kept separately. */
+    typed: text,
+  }),
 ]);
 
 export const notificationLevel = v.picklist(['off', 'calls', 'all']);
 
 export const inviteReach = v.picklist(['here', 'elsewhere']);
 
+/** A field has a default if older versions did not write it. */
 export const settings = v.strictObject({
   language: v.picklist(LANGUAGE_CHOICES),
   theme: v.picklist(['system', 'light', 'dark']),
   statusPanel: v.boolean(),
+  /** Shows the protocol's details: election rows, and in touch mode also numbers and the “Under the hood” tab. */
   protocol: v.boolean(),
+  /** The user has switched election rows off. Until then, groups with typed ids show them even without `protocol`. */
   hidesElections: v.optional(v.boolean()),
+  /** The default notification level, for groups that the user is not looking at. Each group can override it. */
   notifications: notificationLevel,
+  /** Notifications show the author and the text. */
   previews: v.boolean(),
+  /** Sends and shows typing indicators. */
   showWriting: v.boolean(),
+  /** Sends and shows read receipts. */
   showReading: v.boolean(),
+  /** Shares this peer's protocol trace with members who open the inspector. */
   shareProtocol: v.boolean(),
+  /** Local discovery: finds members and advertised groups on the local network, and can be found there. */
   nearby: v.boolean(),
+  /** Spell checking in the composer. */
   spelling: v.boolean(),
-  /** Older versions did not write it. */
+  /** Offers a link preview when the user types a link. The site is contacted only after a click. */
   linkPreviews: v.optional(v.boolean(), false),
+  /** Closing the window keeps the app running in the tray, where the system has one. */
   keepRunning: v.boolean(),
+  /** Starts the app at login, without a window. */
   startAtLogin: v.boolean(),
-  // Older versions did not write it.
+  /**
+   * Implies the two settings above, and blocks sleep while on mains power, so that the group has a peer that is always
+   * online. Null until the user has been offered it.
+   */
   alwaysOn: v.optional(v.nullable(v.boolean()), null),
   textSize: v.picklist(TEXT_SIZES),
-  // Older versions did not write it.
   fileRoom: v.optional(v.picklist(FILE_QUOTAS_GB), 10),
+  /** The URL of the website that invitations point to; overrides the build's default. */
   site: v.optional(
     v.pipe(
       v.string(),

@@ -11,7 +11,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { TraceEvent } from '../../../shared/trace/events.ts';
 import { isRecording, serializeRecording } from '../../../shared/trace/recording.ts';
 import { language, t } from '../../../shared/i18n/texts.ts';
-import { decodeLabAction } from '../../lab/action.ts';
+import { decodeLabAction } from '../../../shared/ipc/lab-action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
 import type { Logger } from '../../peer/logger.ts';
 import { askPath, writeTo } from '../files/save-dialog.ts';
