@@ -2,7 +2,6 @@
 import { PassThrough, Writable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { JsonBytes } from './json/json-writer.ts';
 import { BufferedStdout } from './output.ts';
 
 test('batches the lines of one event loop turn into one write', async () => {
@@ -33,6 +32,12 @@ test('stays congested until a slow reader has read everything', async () => {
   expect(output.congested).toBe(false);
 });
 
+test('counts unflushed lines in bytes', () => {
+  const output = new BufferedStdout(new PassThrough(), () => {});
+  output.line('ö'.repeat(3 * 1024 * 1024));
+  expect(output.congested).toBe(true);
+});
+
 test('reports a closed reader once and stops waiting for it', async () => {
   let gone = 0;
   const stream = new PassThrough();
@@ -48,13 +53,13 @@ test('reports a closed reader once and stops waiting for it', async () => {
   expect(gone).toBe(1);
 });
 
-async function* parts(count: number, told: number[]): AsyncGenerator<(bytes: JsonBytes) => void> {
+async function* parts(count: number, told: number[]): AsyncGenerator<string> {
   for (let i = 0; i < count; i++) {
     await turn();
     told.push(i);
-    yield (bytes) => bytes.ascii(`${i}${'x'.repeat(70_000)}`);
+    yield `${i}${'x'.repeat(70_000)}`;
   }
-  yield (bytes) => bytes.ascii('\n');
+  yield '\n';
 }
 
 /** A reader that consumes one chunk per call of `take`. */

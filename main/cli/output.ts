@@ -4,7 +4,6 @@
  * line too long to buffer is streamed in parts, and other lines queue behind it.
  */
 import type { Writable } from 'node:stream';
-import { JsonBytes } from './json/json-writer.ts';
 
 /** Buffered bytes above which the output is congested. */
 const CONGESTED_BYTES = 4 * 1024 * 1024;
@@ -18,7 +17,9 @@ const PIECE_BYTES = 64 * 1024;
 
 export class BufferedStdout {
   readonly #stream: Writable;
-  readonly #lines = new JsonBytes();
+  /** Lines not yet flushed, and their total size. */
+  #lines: Buffer[] = [];
+  #lineBytes = 0;
   #scheduled = false;
   #gone = false;
   /** Chunks not yet written, and their total size. The first chunk is in flight. */
@@ -48,15 +49,9 @@ export class BufferedStdout {
 
   /** Appends one line; `text` has no newline. */
   line(text: string): void {
-    this.lines((bytes) => {
-      bytes.raw(text);
-      bytes.ascii('\n');
-    });
-  }
-
-  /** Appends whole lines as bytes, newlines included. */
-  lines(write: (bytes: JsonBytes) => void): void {
-    write(this.#lines);
+    const line = Buffer.from(`${text}\n`);
+    this.#lines.push(line);
+    this.#lineBytes += line.length;
     if (this.#scheduled) return;
     this.#scheduled = true;
     queueMicrotask(() => this.#flush());
@@ -66,22 +61,23 @@ export class BufferedStdout {
    * Streams one line in parts, newline included. The next part is pulled once the reader has consumed most of the
    * earlier ones. Long lines are written one at a time, and other lines queue behind the current one.
    */
-  longLine(parts: () => AsyncIterable<(bytes: JsonBytes) => void>): void {
+  longLine(parts: () => AsyncIterable<string>): void {
     this.#longLines += 1;
     this.#lastLongLine = this.#lastLongLine.then(() => this.#writeLongLine(parts()));
   }
 
-  async #writeLongLine(parts: AsyncIterable<(bytes: JsonBytes) => void>): Promise<void> {
+  async #writeLongLine(parts: AsyncIterable<string>): Promise<void> {
     await this.#serveDrainers();
     this.#inLongLine = true;
-    const bytes = new JsonBytes();
-    for await (const write of parts) {
-      write(bytes);
-      if (bytes.length < PIECE_BYTES) continue;
-      this.#push(bytes.take());
+    let text = '';
+    for await (const part of parts) {
+      text += part;
+      if (Buffer.byteLength(text) < PIECE_BYTES) continue;
+      this.#push(Buffer.from(text));
+      text = '';
       while (this.#waitingBytes > PIECE_BYTES) await this.#awaitProgress(null);
     }
-    this.#push(bytes.take());
+    this.#push(Buffer.from(text));
     this.#inLongLine = false;
     this.#longLines -= 1;
     this.#flush();
@@ -100,12 +96,12 @@ export class BufferedStdout {
 
   /** The reader is behind: producers should await `drained`. */
   get congested(): boolean {
-    return this.#waitingBytes + this.#lines.length > CONGESTED_BYTES;
+    return this.#waitingBytes + this.#lineBytes > CONGESTED_BYTES;
   }
 
   /** The reader is so far behind that input should be paused. */
   get overfull(): boolean {
-    const bytes = this.#waitingBytes + this.#lines.length;
+    const bytes = this.#waitingBytes + this.#lineBytes;
     return bytes > OVERFULL_BYTES || this.#longLines > OVERFULL_LONG_LINES;
   }
 
@@ -160,7 +156,11 @@ export class BufferedStdout {
 
   #flush(): void {
     this.#scheduled = false;
-    if (this.#lines.length > 0 && !this.#inLongLine) this.#push(this.#lines.take());
+    if (this.#lineBytes === 0 || this.#inLongLine) return;
+    const lines = Buffer.concat(this.#lines);
+    this.#lines = [];
+    this.#lineBytes = 0;
+    this.#push(lines);
   }
 
   #push(bytes: Buffer): void {

@@ -267,7 +267,7 @@ describe('input', () => {
     await open();
     for (let i = 0; i <= 1_000; i++) {
       output.longLine(async function* () {
-        yield (bytes) => bytes.ascii('\n');
+        yield '\n';
       });
     }
     input?.line('/history');
@@ -384,7 +384,7 @@ describe('a slow reader', () => {
     });
     output.longLine(async function* () {
       await answered;
-      yield (bytes) => bytes.ascii('\n');
+      yield '\n';
     });
     session.quit();
     await turn();

@@ -7,8 +7,7 @@ import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
-import { JsonBytes } from '../cli/json/json-writer.ts';
-import { writeEntryFields } from '../cli/json/entry-fields.ts';
+import { entryFields } from '../cli/json/entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';
@@ -21,19 +20,17 @@ const VERSION = 1;
 export const EXPORT_LAST_LINE = ']}';
 
 /** Streams the file in chunks. */
-export async function* jsonExportOf(source: ExportSource): AsyncGenerator<Uint8Array> {
-  const bytes = new JsonBytes();
+export async function* jsonExportOf(source: ExportSource): AsyncGenerator<string> {
   const authors = new LinkedAuthors(new RecordVerifier(Buffer.from(source.group, 'hex')));
-  bytes.raw(exportHeaderLine(source.group));
+  yield exportHeaderLine(source.group);
   for await (const entries of readExportEntries(source)) {
-    for (const entry of entries) {
-      bytes.ascii(entry.seq === 1 ? '\n' : ',\n');
-      writeEntry(bytes, entry, authors.apply(entry));
-    }
-    yield bytes.take();
+    yield entries
+      .map(
+        (entry) => (entry.seq === 1 ? '\n' : ',\n') + exportEntryLine(entry, authors.apply(entry)),
+      )
+      .join('');
   }
-  bytes.ascii(`\n${EXPORT_LAST_LINE}\n`);
-  yield bytes.take();
+  yield `\n${EXPORT_LAST_LINE}\n`;
 }
 
 /** The first line. */
@@ -44,9 +41,7 @@ export function exportHeaderLine(group: string): string {
 
 /** An entry's line, without the trailing comma. */
 export function exportEntryLine(entry: Entry, person: PersonKey | null = null): string {
-  const bytes = new JsonBytes();
-  writeEntry(bytes, entry, person);
-  return bytes.take().toString('utf8');
+  return lineOf(entry, entryFields(entry, person));
 }
 
 /**
@@ -55,20 +50,12 @@ export function exportEntryLine(entry: Entry, person: PersonKey | null = null): 
  */
 export function undecodedEntryLine(entry: Entry, person: PersonKey | null = null): string | null {
   if (entry.kind !== 'message' || isOfFirstRelease(entry.body)) return null;
-  const bytes = new JsonBytes();
-  writeEntry(bytes, entry, person, { ...entry, body: new Uint8Array(0) });
-  return bytes.take().toString('utf8');
+  return lineOf(entry, entryFields({ ...entry, body: new Uint8Array(0) }, person));
 }
 
-/** Writes the JSON interface's fields, plus `after` (the author's previous message) and `body` (the whole record). */
-function writeEntry(bytes: JsonBytes, entry: Entry, person: PersonKey | null, read = entry): void {
-  bytes.ascii('{');
-  writeEntryFields(bytes, read, person);
-  bytes.ascii(
-    entry.after === null ? ',"after":null,"body":"' : `,"after":"${entry.after}","body":"`,
-  );
-  bytes.ascii(Buffer.from(entry.body).toString('base64'));
-  bytes.ascii('"}');
+/** The JSON interface's `fields`, plus `after` (the author's previous message) and `body` (the whole record). */
+function lineOf({ after, body }: Entry, fields: string): string {
+  return `{${fields},"after":${JSON.stringify(after)},"body":"${Buffer.from(body).toString('base64')}"}`;
 }
 
 function hex(length: number) {

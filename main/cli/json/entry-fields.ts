@@ -9,62 +9,37 @@ import { assignedTopicIn, type Payload, payloadOf } from '../../../shared/record
 import { textIn } from '../../../shared/record/record.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { votersIn } from '../../peer/replica-host/runtime/status.ts';
-import { type JsonBytes, safeJson } from './json-writer.ts';
+import { safeJson } from './json-writer.ts';
 
 /**
- * Writes an entry's fields without the enclosing braces. Hot path, run for every final entry: it builds no intermediate
- * object. Ids are hex digits and dashes, so they need no escaping. A `person` of null leaves out that field.
+ * An entry's fields without the enclosing braces. Hot path, run for every final entry. Ids are hex digits and dashes, so
+ * they need no escaping. A `person` of null leaves out that field.
  */
-export function writeEntryFields(bytes: JsonBytes, entry: Entry, person: PersonKey | null): void {
-  bytes.ascii('"seq":');
-  bytes.integer(entry.seq);
-  bytes.ascii(',"epoch":[');
-  bytes.integer(entry.epoch.number);
-  bytes.ascii(',');
-  bytes.integer(entry.epoch.leader);
-  bytes.ascii('],"kind":"');
-  bytes.ascii(entry.kind);
-  bytes.ascii('","message":"');
-  bytes.ascii(entry.id);
-  bytes.ascii('","author":"');
-  bytes.ascii(entry.author);
-  if (person !== null) {
-    bytes.ascii('","person":"');
-    bytes.ascii(person);
-  }
-  bytes.ascii('","text":');
-  const text = entry.kind === 'message' ? textIn(entry.body) : null;
-  if (text !== null) bytes.string(text);
-  else if (entry.kind === 'message') writePayload(bytes, payloadOf(entry.body));
-  else bytes.ascii('null');
-  bytes.ascii(',"sentAt":');
-  bytes.integer(entry.sentAt);
-  bytes.ascii(',"hash":"');
-  bytes.hex(entry.hash);
-  bytes.ascii('"');
-  if (entry.kind === 'voters') bytes.raw(`,"voters":${safeJson(votersIn(entry))}`);
+export function entryFields(entry: Entry, person: PersonKey | null): string {
+  const { author, epoch, hash, id, kind, sentAt, seq } = entry;
+  return (
+    `"seq":${seq},"epoch":[${epoch.number},${epoch.leader}],"kind":"${kind}"` +
+    `,"message":"${id}","author":"${author}"` +
+    (person === null ? '' : `,"person":"${person}"`) +
+    `,${contentFields(entry)},"sentAt":${sentAt},"hash":"${Buffer.from(hash).toString('hex')}"` +
+    (kind === 'voters' ? `,"voters":${safeJson(votersIn(entry))}` : '')
+  );
 }
 
-/** Adds the `topic` field to a message that has a topic. Call it for every entry, in log order. */
-export function writeTopic(
-  bytes: JsonBytes,
-  topicAssignments: TopicAssignments,
-  entry: Entry,
-): void {
-  const topic =
-    entry.kind === 'message'
-      ? topicOf(topicAssignments, entry, assignedTopicIn(entry.body))
-      : undefined;
-  if (topic !== undefined) bytes.ascii(`,"topic":"${topic}"`);
+/** The `topic` field with its leading comma; empty without a topic. Call it for every entry, in log order. */
+export function topicField(topicAssignments: TopicAssignments, entry: Entry): string {
+  if (entry.kind !== 'message') return '';
+  const topic = topicOf(topicAssignments, entry, assignedTopicIn(entry.body));
+  return topic === undefined ? '' : `,"topic":"${topic}"`;
 }
 
-/** Writes the value of `text` and the other fields of a message that is not plain text. */
-function writePayload(bytes: JsonBytes, payload: Payload): void {
-  const { text = null, ...others } = payloadFields(payload);
-  bytes.raw(safeJson(text));
-  for (const [name, value] of Object.entries(others)) {
-    if (value !== undefined) bytes.raw(`,"${name}":${safeJson(value)}`);
-  }
+/** `text`, and the other fields of a message that is not plain text. Invalid UTF-8 in a plain text becomes U+FFFD. */
+function contentFields({ body, kind }: Entry): string {
+  if (kind !== 'message') return '"text":null';
+  const plain = textIn(body);
+  if (plain !== null) return `"text":${safeJson(Buffer.from(plain).toString('utf8'))}`;
+  const { text = null, ...others } = payloadFields(payloadOf(body));
+  return safeJson({ text, ...others }).slice(1, -1);
 }
 
 /** Omits the thumbnail, which only the app displays. */

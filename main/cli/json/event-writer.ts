@@ -1,12 +1,6 @@
 /** Serialises the events of the JSON interface, one object per line. */
 import { assertNever } from '../../../shared/assert.ts';
-import type {
-  MessageId,
-  PeerError,
-  PeerStatus,
-  PendingMessage,
-  Seq,
-} from '../../../shared/model.ts';
+import type { PeerError, PeerStatus, PendingMessage, Seq } from '../../../shared/model.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
@@ -15,8 +9,8 @@ import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { ShownEvent } from '../user-interface.ts';
-import { payloadFields, writeEntryFields, writeTopic } from './entry-fields.ts';
-import { type JsonBytes, safeJson } from './json-writer.ts';
+import { entryFields, payloadFields, topicField } from './entry-fields.ts';
+import { safeJson } from './json-writer.ts';
 import { refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
 
@@ -39,8 +33,7 @@ export class JsonEventWriter {
 
   /** Writes an event that the peer emitted. `status` events are throttled. */
   peerEvent(event: ShownEvent): void {
-    if (event.kind === 'accepted') this.#accepted(event.message.id, event.correlationId);
-    else if (event.kind === 'status') this.#statuses.offer(event.status);
+    if (event.kind === 'status') this.#statuses.offer(event.status);
     else this.#output.line(lineOf(event));
   }
 
@@ -56,17 +49,14 @@ export class JsonEventWriter {
 
   /** With a `verifier`, each message gets a `signed` field. */
   final(entries: readonly Entry[], verifier: Peer | null, decided: Decisions): void {
-    this.#output.lines((bytes) => {
-      for (const entry of entries) {
-        bytes.ascii('{"event":"final",');
-        writeFinalFields(bytes, entry, decided);
-        writeTopic(bytes, this.#topicAssignments, entry);
-        if (verifier !== null && entry.kind === 'message') {
-          bytes.ascii(verifier.history.isSigned(entry) ? ',"signed":true' : ',"signed":false');
-        }
-        bytes.ascii('}\n');
-      }
-    });
+    for (const entry of entries) {
+      const fields = finalFields(entry, decided, this.#topicAssignments);
+      const signed =
+        verifier !== null && entry.kind === 'message'
+          ? `,"signed":${verifier.history.isSigned(entry)}`
+          : '';
+      this.#output.line(`{"event":"final",${fields}${signed}}`);
+    }
   }
 
   error(error: PeerError, correlationId: unknown): void {
@@ -90,59 +80,48 @@ export class JsonEventWriter {
   trace(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
-
-  #accepted(message: MessageId, correlationId: unknown): void {
-    this.#output.lines((bytes) => {
-      bytes.ascii('{"event":"accepted","message":"');
-      bytes.ascii(message);
-      bytes.ascii('"');
-      bytes.raw(refField(correlationId));
-      bytes.ascii('}\n');
-    });
-  }
 }
 
-function writeFinalFields(bytes: JsonBytes, entry: Entry, decided: Decisions): void {
+function finalFields(entry: Entry, decided: Decisions, topicAssignments: TopicAssignments): string {
   const { author, seq } = entry;
-  writeEntryFields(bytes, entry, personAt(decided, author, seq));
-  if (isRetiredAt(decided, author, seq)) bytes.ascii(',"retired":true');
+  return (
+    entryFields(entry, personAt(decided, author, seq)) +
+    (isRetiredAt(decided, author, seq) ? ',"retired":true' : '') +
+    topicField(topicAssignments, entry)
+  );
 }
 
 /** Streams a `history` event in chunks, because the whole line may not fit in memory. */
 async function* historyLine(
   peer: Peer,
   asked: { readonly from: Seq; readonly limit: number; readonly correlationId: unknown },
-): AsyncGenerator<(bytes: JsonBytes) => void> {
+): AsyncGenerator<string> {
   const { from, limit, correlationId } = asked;
   const last = Math.min(from + limit - 1, peer.status().commit);
-  yield (bytes) => bytes.ascii('{"event":"history","entries":[');
+  yield '{"event":"history","entries":[';
   const topicAssignments: TopicAssignments = {};
   const decided = peer.decisionsFrom(last);
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));
     if (entries.length === 0) break;
-    yield (bytes) => {
-      for (const entry of entries) {
-        bytes.ascii(entry.seq === from ? '{' : ',{');
-        writeFinalFields(bytes, entry, decided);
-        writeTopic(bytes, topicAssignments, entry);
-        bytes.ascii('}');
-      }
-    };
+    const objects = entries.map((entry) => `{${finalFields(entry, decided, topicAssignments)}}`);
+    yield (next === from ? '' : ',') + objects.join(',');
     next += entries.length;
   }
   // The peer closed meanwhile. `cut` keeps a truncated answer from looking complete.
   const cut = next <= last ? ',"cut":true' : '';
-  yield (bytes) => bytes.raw(`]${cut}${refField(correlationId)}}\n`);
+  yield `]${cut}${refField(correlationId)}}\n`;
 }
 
-function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
+function lineOf(event: ShownEvent): string {
   switch (event.kind) {
     case 'ready': {
       const { kind, ...fields } = event;
       return JSON.stringify({ event: kind, ...fields, person: selfOf(event) });
     }
+    case 'accepted':
+      return `{"event":"accepted","message":"${event.message.id}"${refField(event.correlationId)}}`;
     case 'pending':
       return provisionalLine(event.message);
     case 'status': {

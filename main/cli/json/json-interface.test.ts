@@ -21,8 +21,7 @@ import {
 } from '../../../shared/view/testing/log-builder.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { JsonBytes } from './json-writer.ts';
-import { writeEntryFields } from './entry-fields.ts';
+import { entryFields } from './entry-fields.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
@@ -57,9 +56,8 @@ test.each<[string, Message, object]>([
   const by = { author: keyOf(1), person: keyOf(1) };
   const waits = { event: 'provisional', message: idOf(2), ...by, n: 3, text: null };
   expect(JSON.parse(lines.join())).toEqual({ ...waits, ...fields });
-  const bytes = new JsonBytes();
-  writeEntryFields(bytes, story([1], said)[1] as never, by.person);
-  const final = JSON.parse(`{${bytes.take().toString()}}`) as object;
+  const written = entryFields(story([1], said)[1] as never, by.person);
+  const final = JSON.parse(`{${written}}`) as object;
   expect(final).toEqual({
     seq: 2,
     epoch: [4, 1],
