@@ -138,7 +138,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
     onTurnedAway: () => {
       status.invalidate();
-      if (core.replica !== null) core.schedule();
+      core.schedule();
     },
   });
   const detached: DetachedMessages = new DetachedMessages({
@@ -208,7 +208,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => {
       status.invalidate();
-      if (core.replica !== null) core.schedule();
+      core.schedule();
     },
   });
   const infoDirectory: InfoDirectory = new InfoDirectory({ files, group, members });
