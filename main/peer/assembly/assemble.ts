@@ -13,6 +13,7 @@ import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
 import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
+import type { BaseParts, GroupParts, HostParts } from '../replica-host/parts.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from '../replica-host/commands/device-commands.ts';
 import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
@@ -40,6 +41,7 @@ import { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
 import { RecentSource } from '../replica-host/recent/recent-source.ts';
 import { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
+import type { FeatureParts } from './parts.ts';
 import { ReadyDispatcher } from './ready-dispatcher.ts';
 import { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
@@ -60,44 +62,23 @@ export interface PeerInputs {
   readonly onEvent: (event: PeerEvent) => void;
 }
 
-/** The components that `Peer` exposes or calls. */
-export interface AssembledPeer {
-  readonly clocks: ClockMonitor;
-  readonly core: CoreRunner;
-  readonly detached: DetachedMessages;
-  readonly devices: DeviceCommands;
-  readonly diagnostics: Diagnostics;
-  readonly direct: DirectCommands;
-  readonly files: FileSharing;
-  readonly greetings: Greetings;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly info: InfoCommands;
-  readonly lists: ListCommands;
-  readonly mailbox: Mailbox;
-  readonly membership: MembershipCommands;
-  readonly messages: MessageCommands;
-  readonly network: PeerNetwork;
-  readonly notes: Notes;
-  readonly outbox: Outbox;
-  readonly push: Push;
+/** The components behind a `Peer`. */
+export interface AssembledPeer extends FeatureParts {
   readonly shutdown: Shutdown;
   readonly startup: Startup;
-  readonly status: StatusReporter;
-  readonly topics: TopicCommands;
 }
 
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checked, onEvent, options, store } = inputs;
-  const { log, onFinal, presence } = options;
+  const { data: folder, holdCatchUp, log, presence } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
   const inviteStore = options.inviteStore ?? openInviteStore();
   const invite = new InviteCredentials(identity, checked, inviteStore);
 
-  // The replica and its surroundings
+  // The replica's driver
   const lifecycle: Lifecycle = new Lifecycle(log, {
     onEvent,
     close: () => void shutdown.close(),
@@ -127,75 +108,60 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       lifecycle.emit({ kind: 'accepted', message, correlationId }),
     onRejected: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
   });
-  const group: GroupState = new GroupState({
+  const base: BaseParts = {
+    checked,
     core,
     identity,
-    invite,
-    inviteStore,
+    lifecycle,
     log,
     metadata,
+    nonce,
+    options,
     outbox,
     store,
+  };
+
+  // The group
+  const group: GroupState = new GroupState({
+    ...base,
+    invite,
+    inviteStore,
     onTurnedAway: () => {
       status.invalidate();
       core.schedule();
     },
   });
   const detached: DetachedMessages = new DetachedMessages({
-    core,
-    folder: options.data,
+    ...base,
+    folder,
     group,
-    log,
-    store,
     onAdded: (message) => dispatcher.applyDetached(message),
   });
-  const history = new History({ core, detached, group, store });
-  const { holdCatchUp } = options;
+  const history = new History({ ...base, detached, group });
   const network: PeerNetwork = new PeerNetwork({
-    checked,
-    core,
+    ...base,
     group,
     holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.headStart()),
-    identity,
-    lifecycle,
-    metadata,
-    nonce,
-    options,
     previousHost: store.stored.metadata?.host ?? null,
     events: () => incoming,
   });
-
-  // State that is derived from the log and the connections
-  const members = new Members({
-    group,
-    network,
-    outbox,
-    features: options.features ?? OWN_FEATURES,
-  });
+  const { features = OWN_FEATURES } = options;
+  const members = new Members({ ...base, features, group, network });
   const status: StatusReporter = new StatusReporter({
-    mailbox: () => mailbox.status,
-    withInfo: (base) => infoDirectory.extend(base),
-    core,
+    ...base,
     group,
-    lifecycle,
     members,
     network,
+    mailbox: () => mailbox.status,
+    withInfo: (plain) => infoDirectory.extend(plain),
   });
-  const isLearner = options.learner === true;
-  const learners = new Learners({ core, group, isLearner, members, network, outbox });
-  const access = new AccessEnforcer({ core, group, learners, lifecycle, members, network, status });
-  const forkOffers = new ForkOffers({ group, lifecycle, status });
-  const clocks = new ClockMonitor({ group, lifecycle, network, status });
-  const refusals = new Refusals({ checked, core, group, invite, lifecycle, status });
-  const diagnostics = new Diagnostics({ network, seeds: checked.seeds, status });
-  const recentSource = new RecentSource({ group, store });
-  const recent: RecentExchange = new RecentExchange({
-    core,
-    detached,
-    group,
-    network,
-    source: recentSource,
-  });
+  const groupParts: GroupParts = { ...base, detached, group, history, members, network, status };
+
+  // What reacts to the log and the connections
+  const learners = new Learners({ ...groupParts, isLearner: options.learner === true });
+  const access = new AccessEnforcer({ ...groupParts, learners });
+  const recentSource = new RecentSource(groupParts);
+  const recent = new RecentExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
     self: identity.publicKey,
     options,
@@ -211,206 +177,66 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       core.schedule();
     },
   });
-  const infoDirectory: InfoDirectory = new InfoDirectory({ files, group, members });
-  const listDirectory = new ListDirectory({ group, history, status });
-
-  // The user's commands
-  const additions = new OwnAdditions({ group, history, outbox, status });
-  const deviceDeletions = new DeviceDeletions({ detached, files, group, history, store });
-  const lists = new ListCommands({ additions, group, history, listDirectory, outbox });
-  const greetings = new Greetings({ early: options.early, identity, outbox });
-  const topics = new TopicCommands({ group, history, members, outbox });
-  const notes = new Notes({ core, detached, history, identity, lifecycle, log, outbox });
-  const info = new InfoCommands({
-    files,
-    group,
-    history,
-    info: infoDirectory.info,
-    members,
-    metadata,
-    outbox,
-    status,
-  });
-  const messages = new MessageCommands({
-    additions,
-    files,
-    group,
-    history,
-    lifecycle,
-    listDirectory,
-    outbox,
-    reduced: new ReducedPictures({
-      additions,
-      history,
-      lifecycle,
-      outbox,
-      status,
-      isMailedWhole: (message) => mailbox.carriesFile(message),
-    }),
-    status,
-    topics,
-  });
-  const membership = new MembershipCommands({
-    members,
-    clocks,
-    core,
-    group,
-    identity,
-    network,
-    outbox,
-    status,
-  });
-  const devices = new DeviceCommands({
-    core,
-    group,
-    identity,
-    membership,
-    network,
-    outbox,
-    status,
-  });
-  const direct = new DirectCommands({ group, identity, members, membership, outbox });
-
-  // Coordinators
-  const mailbox: Mailbox = new Mailbox({
+  const host: HostParts = {
+    ...groupParts,
     access,
-    core,
-    detached,
     files,
-    folder: options.data,
-    forkOffers,
+    recent,
+    recentSource,
+    clocks: new ClockMonitor(groupParts),
+    diagnostics: new Diagnostics({ ...groupParts, seeds: checked.seeds }),
+    forkOffers: new ForkOffers(groupParts),
+    refusals: new Refusals({ ...groupParts, invite }),
+  };
+
+  // The user's commands and the features
+  const infoDirectory = new InfoDirectory(host);
+  const listDirectory = new ListDirectory(host);
+  const additions = new OwnAdditions(host);
+  const greetings = new Greetings({ ...host, early: options.early });
+  const topics = new TopicCommands(host);
+  const membership = new MembershipCommands(host);
+  const reduced = new ReducedPictures({
+    ...host,
+    additions,
+    isMailedWhole: (message) => mailbox.carriesFile(message),
+  });
+  const mailbox: Mailbox = new Mailbox({
+    ...host,
+    folder,
     greetings,
-    group,
-    history,
-    identity,
-    invite: checked.invite,
-    lifecycle,
-    log,
-    members,
-    network,
-    options: options.mailbox ?? null,
-    outbox,
     presence,
-    status,
-    store,
+    invite: checked.invite,
+    options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
     onReadMark: (who, readTo) => push.onReceipt(who, readTo),
-    openRinging: (host) => push.openRinging(host),
+    openRinging: (ringingHost) => push.openRinging(ringingHost),
   });
-  const push: Push = new Push({
-    core,
-    group,
-    history,
-    identity,
-    lifecycle,
-    log,
-    mailbox,
-    members,
-    outbox,
-    presence,
-    status,
-    transport: options.pushTransport === undefined ? pushTransport() : options.pushTransport,
-  });
-  const staysReadable = options.staysReadable === true;
-  const shutdown = new Shutdown({
-    mailbox,
-    core,
-    detached,
-    files,
-    group,
-    lifecycle,
-    metadata,
-    network,
-    outbox,
-    staysReadable,
-    status,
-    store,
-  });
-  const dispatcher: ReadyDispatcher = new ReadyDispatcher({
-    infoDirectory,
-    access,
+  const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
+  const push: Push = new Push({ ...host, mailbox, presence, transport });
+  const parts: FeatureParts = {
+    ...host,
     additions,
-    clocks,
-    detached,
-    deviceDeletions,
-    files,
-    forkOffers,
-    group,
-    history,
-    lifecycle,
+    greetings,
+    infoDirectory,
     listDirectory,
-    members,
-    notes,
-    onFinal,
-    outbox,
-    recentSource,
-    shutdown,
-    status,
-  });
-  const startup: Startup = new Startup({
-    mailbox,
-    access,
-    checked,
-    core,
-    detached,
-    dispatcher,
-    files,
-    greetings,
-    group,
-    history,
-    identity,
-    info,
-    lifecycle,
-    members,
-    metadata,
-    network,
-    nonce,
-    options,
-    outbox,
-    status,
-    store,
-  });
-  const incoming = routeIncoming({
-    access,
-    clocks,
-    core,
-    diagnostics,
-    files,
-    forkOffers,
-    group,
-    members,
-    network,
-    presence,
-    push,
-    recent,
-    refusals,
-    startup,
-    status,
-  });
-
-  return {
-    clocks,
-    core,
-    detached,
-    devices,
-    diagnostics,
-    direct,
-    files,
-    greetings,
-    group,
-    history,
-    info,
-    lists,
     mailbox,
     membership,
-    messages,
-    network,
-    notes,
-    outbox,
     push,
-    shutdown,
-    startup,
-    status,
     topics,
+    deviceDeletions: new DeviceDeletions(host),
+    devices: new DeviceCommands({ ...host, membership }),
+    direct: new DirectCommands({ ...host, membership }),
+    info: new InfoCommands({ ...host, info: infoDirectory.info }),
+    lists: new ListCommands({ ...host, additions, listDirectory }),
+    messages: new MessageCommands({ ...host, additions, listDirectory, reduced, topics }),
+    notes: new Notes(host),
   };
+
+  // Coordinators
+  const shutdown = new Shutdown(parts);
+  const dispatcher = new ReadyDispatcher({ ...parts, shutdown });
+  const startup = new Startup({ ...parts, dispatcher });
+  const incoming = routeIncoming({ ...parts, startup });
+  return { ...parts, shutdown, startup };
 }

@@ -4,44 +4,18 @@ import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
-import type { Push } from '../push/push.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
-import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import type { ForkOffers } from '../replica-host/membership/fork-offers.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
-import type { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
+import type { FeatureParts } from './parts.ts';
 import type { Startup } from './startup.ts';
-import type { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
 import type { NetworkEvents, PeerNetwork } from '../replica-host/runtime/network.ts';
-import type { Refusals } from '../replica-host/runtime/refusals.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
-export interface IncomingDeps {
-  readonly access: AccessEnforcer;
-  readonly clocks: ClockMonitor;
-  readonly core: CoreRunner;
-  readonly diagnostics: Diagnostics;
-  readonly files: Pick<FileSharing, 'onDisconnected' | 'onConnected' | 'handleFrame'>;
-  readonly forkOffers: ForkOffers;
-  readonly group: GroupState;
-  readonly members: Members;
-  readonly network: PeerNetwork;
-  readonly presence: PeerOptions['presence'];
-  readonly push: Pick<Push, 'onReceipt'>;
-  readonly recent: RecentExchange;
-  readonly refusals: Refusals;
+export interface IncomingDeps extends FeatureParts {
   readonly startup: Pick<Startup, 'join'>;
-  readonly status: StatusReporter;
 }
 
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
@@ -54,8 +28,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
       clocks.sendTime(peer.id);
-      const seq = deps.presence?.readTo() ?? 0;
-      const pending = deps.presence?.pendingReads?.();
+      const seq = deps.options.presence?.readTo() ?? 0;
+      const pending = deps.options.presence?.pendingReads?.();
       if (seq > 0 || pending !== undefined)
         network.sendPresence({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
     },
@@ -139,7 +113,7 @@ function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void
   if (presence.kind === 'has-read') deps.push.onReceipt(from, presence.seq);
   if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
   else if (!deps.diagnostics.handlePresence(from, presence))
-    deps.presence?.onPresence(from, presence);
+    deps.options.presence?.onPresence(from, presence);
 }
 
 function onRefused(

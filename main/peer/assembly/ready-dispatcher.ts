@@ -2,47 +2,13 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
-import type { InfoDirectory } from '../group-info/info-directory.ts';
-import type { Notes } from '../notes/notes.ts';
-import type { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
-import type { ListDirectory } from '../replica-host/commands/list-directory.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
-import { type History, uncommittedOnDisk } from '../replica-host/history.ts';
-import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import type { ForkOffers } from '../replica-host/membership/fork-offers.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { RecentSource } from '../replica-host/recent/recent-source.ts';
-import type { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
+import { uncommittedOnDisk } from '../replica-host/history.ts';
 import { fatalError } from '../replica-host/runtime/refusals.ts';
+import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
-export interface ReadyDispatcherDeps {
-  readonly access: AccessEnforcer;
-  readonly additions: OwnAdditions;
-  readonly clocks: ClockMonitor;
-  readonly detached: DetachedMessages;
-  readonly infoDirectory: InfoDirectory;
-  readonly deviceDeletions: DeviceDeletions;
-  readonly files: Pick<FileSharing, 'apply'>;
-  readonly forkOffers: ForkOffers;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly lifecycle: Lifecycle;
-  readonly listDirectory: ListDirectory;
-  readonly members: Members;
-  readonly notes: Pick<Notes, 'apply'>;
-  readonly outbox: Outbox;
-  readonly recentSource: Pick<RecentSource, 'applyFinal'>;
+export interface ReadyDispatcherDeps extends FeatureParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
-  readonly status: StatusReporter;
-  readonly onFinal: PeerOptions['onFinal'];
 }
 
 type Source = 'live' | 'replay';
@@ -56,7 +22,7 @@ export class ReadyDispatcher {
 
   /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
   apply({ committed, events, status: changed }: Ready): void {
-    const { access, clocks, forkOffers, lifecycle, members, onFinal, status } = this.#deps;
+    const { access, clocks, forkOffers, lifecycle, members, options, status } = this.#deps;
     clocks.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
@@ -72,7 +38,7 @@ export class ReadyDispatcher {
     members.resetVoterBackoff();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.emitIfDue();
-    if (committed.length > 0 && !lifecycle.isOver) onFinal?.(committed);
+    if (committed.length > 0 && !lifecycle.isOver) options.onFinal?.(committed);
     status.flush(changed);
   }
 

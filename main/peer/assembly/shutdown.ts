@@ -3,20 +3,10 @@ import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
-import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { LogStore } from '../storage/log-store.ts';
 import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import type { MetadataStore } from '../replica-host/folder-metadata.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
 import { rejoinWithNewId } from '../replica-host/membership/rejoin.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import type { PeerNetwork } from '../replica-host/runtime/network.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { withTimeout } from '../with-timeout.ts';
+import type { FeatureParts } from './parts.ts';
 
 /** How long a graceful leave waits for the group; closing gets the rest of three seconds. */
 const LEAVE_MS = 2_300;
@@ -30,30 +20,14 @@ const OUTCOME_UNKNOWN: PeerError = {
 /** Whether the peer will come back. */
 export type LeaveMode = 'temporary' | 'permanent';
 
-export interface ShutdownDeps {
-  readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'close'>;
-  readonly files: Pick<FileSharing, 'close'>;
-  readonly group: GroupState;
-  readonly lifecycle: Lifecycle;
-  readonly mailbox: Pick<Mailbox, 'close' | 'flush'>;
-  readonly metadata: MetadataStore;
-  readonly network: PeerNetwork;
-  readonly outbox: Outbox;
-  readonly status: StatusReporter;
-  readonly store: LogStore;
-  /** See `PeerOptions.staysReadable`. */
-  readonly staysReadable: boolean;
-}
-
 export class Shutdown {
-  readonly #deps: ShutdownDeps;
+  readonly #deps: FeatureParts;
   #hasStarted = false;
   #onLeft: (() => void) | null = null;
   #leaving: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
-  constructor(deps: ShutdownDeps) {
+  constructor(deps: FeatureParts) {
     this.#deps = deps;
   }
 
@@ -84,8 +58,8 @@ export class Shutdown {
 
   /** An admin has removed this peer. Its data stay readable. */
   stopAsRemoved(): void {
-    const { group, lifecycle, staysReadable, status } = this.#deps;
-    if (staysReadable) {
+    const { group, lifecycle, options, status } = this.#deps;
+    if (options.staysReadable === true) {
       this.#becomeReadOnly();
       return;
     }

@@ -14,33 +14,16 @@ import { recordId } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import type { InfoCommands } from '../group-info/info-commands.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
 import type { Group } from '../keys/group-id.ts';
-import { createNonce, type Identity, secureRandomBytes, sha256 } from '../keys/identity.ts';
-import type { Mailbox } from '../mailbox/mailbox.ts';
+import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { isLoopbackHost, isOwnAddress, parseAddress } from '../addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
-import type { LogStore } from '../storage/log-store.ts';
-import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import { type MetadataStore, NO_PORT } from '../replica-host/folder-metadata.ts';
-import { type History, uncommittedOnDisk } from '../replica-host/history.ts';
-import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
-import {
-  type CheckedOptions,
-  DEFAULT_HOST,
-  type PeerOptions,
-} from '../replica-host/peer-options.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
+import { NO_PORT } from '../replica-host/folder-metadata.ts';
+import { uncommittedOnDisk } from '../replica-host/history.ts';
+import { DEFAULT_HOST } from '../replica-host/peer-options.ts';
+import type { FeatureParts } from './parts.ts';
 import type { ReadyDispatcher } from './ready-dispatcher.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import type { PeerNetwork } from '../replica-host/runtime/network.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
 /** A restarting service must not bring back a member that has left permanently. */
 const LEFT_PERMANENTLY: PeerError = {
@@ -50,28 +33,8 @@ const LEFT_PERMANENTLY: PeerError = {
   fatal: true,
 };
 
-export interface StartupDeps {
-  readonly access: AccessEnforcer;
-  readonly checked: CheckedOptions;
-  readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'all'>;
+export interface StartupDeps extends FeatureParts {
   readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
-  readonly files: Pick<FileSharing, 'load'>;
-  readonly greetings: Pick<Greetings, 'whenStored' | 'submit'>;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly identity: Identity;
-  readonly info: Pick<InfoCommands, 'renameGroup'>;
-  readonly lifecycle: Lifecycle;
-  readonly mailbox: Pick<Mailbox, 'afterStart' | 'isOn' | 'open'>;
-  readonly members: Members;
-  readonly metadata: MetadataStore;
-  readonly network: PeerNetwork;
-  readonly nonce: number;
-  readonly options: PeerOptions;
-  readonly outbox: Outbox;
-  readonly status: StatusReporter;
-  readonly store: LogStore;
 }
 
 export class Startup {

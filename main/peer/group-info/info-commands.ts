@@ -34,30 +34,20 @@ import {
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
 import {
   CLOSED_BEFORE_STORED,
   badCommandAsync,
   badCommand,
   onlyAdminsCan,
 } from '../replica-host/commands/command-errors.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import type { MetadataStore } from '../replica-host/folder-metadata.ts';
-import type { History } from '../replica-host/history.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { HostParts } from '../replica-host/parts.ts';
 import { nameError } from '../replica-host/peer-options.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 
-export interface InfoCommandsDeps {
-  readonly files: Pick<FileSharing, 'dropUnsent' | 'startImport'>;
-  readonly group: GroupState;
-  readonly history: History;
+export interface InfoCommandsDeps extends Pick<
+  HostParts,
+  'files' | 'group' | 'history' | 'members' | 'metadata' | 'outbox' | 'status'
+> {
   readonly info: GroupInfo;
-  readonly members: Pick<Members, 'connected' | 'mail'>;
-  readonly metadata: MetadataStore;
-  readonly outbox: Outbox;
-  readonly status: StatusReporter;
 }
 
 const ADMINS_ONLY: Rejection = {

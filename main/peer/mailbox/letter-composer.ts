@@ -21,13 +21,10 @@ import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
 import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import { type Identity, sha256 } from '../keys/identity.ts';
+import { sha256 } from '../keys/identity.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { PeerNetwork } from '../replica-host/runtime/network.ts';
-import type { LogStore } from '../storage/log-store.ts';
+import type { HostParts } from '../replica-host/parts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailRoster } from './mail-roster.ts';
@@ -39,18 +36,15 @@ const FILLED_ENVELOPE_BYTES = 8 * 1024;
 /** The most bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
 
-export interface LetterComposerDeps {
-  readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'all' | 'flush'>;
-  readonly group: GroupState;
-  readonly identity: Identity;
-  readonly network: Pick<PeerNetwork, 'member'>;
+export interface LetterComposerDeps extends Pick<
+  HostParts,
+  'core' | 'detached' | 'group' | 'identity' | 'network' | 'store'
+> {
   /** The user's read mark; 0 if it is private. */
   readonly readTo: () => Seq;
   readonly pendingReads?: () => PendingReads | undefined;
   readonly roster: MailRoster;
   readonly state: MailStore;
-  readonly store: Pick<LogStore, 'findIds' | 'readEntries'>;
 }
 
 /** A consistent, durable view of the replica. */

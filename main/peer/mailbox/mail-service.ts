@@ -13,22 +13,10 @@ import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
-import type { Identity } from '../keys/identity.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import type { History } from '../replica-host/history.ts';
-import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import type { ForkOffers } from '../replica-host/membership/fork-offers.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { HostParts } from '../replica-host/parts.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import type { PeerNetwork } from '../replica-host/runtime/network.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
-import type { LogStore } from '../storage/log-store.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
 import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
@@ -60,27 +48,12 @@ const REFRESH_MS = 50;
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;
 
-export interface MailServiceDeps extends Pick<
-  BlobServiceDeps,
-  'files' | 'folder' | 'log' | 'options'
-> {
-  readonly access: AccessEnforcer;
-  readonly core: CoreRunner;
-  readonly detached: DetachedMessages;
-  readonly forkOffers: ForkOffers;
+export interface MailServiceDeps
+  extends Omit<HostParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly identity: Identity;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
-  readonly lifecycle: Lifecycle;
-  readonly members: Members;
-  readonly network: PeerNetwork;
-  readonly outbox: Outbox;
   readonly presence: PeerOptions['presence'];
-  readonly status: StatusReporter;
-  readonly store: LogStore;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: Group) => Promise<void>;
   /** Called with the read mark in a member's receipt. */

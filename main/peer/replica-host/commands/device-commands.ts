@@ -17,32 +17,24 @@ import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts
 import { DEVICE_INVITE, RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
-import type { Identity } from '../../keys/identity.ts';
 import {
   createInvite,
   createRecoveryInvite,
   type InviteLimits,
   ticketOf,
 } from '../../keys/invite.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
-import type { PeerNetwork } from '../runtime/network.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { HostParts } from '../parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
 import { badCommandAsync, CLOSED_BEFORE_STORED } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 
 /** The default lifetime of a device link. */
 export const DEVICE_LINK_MS = 10 * 60_000;
 
-export interface DeviceCommandsDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
-  readonly group: GroupState;
-  readonly identity: Identity;
+export interface DeviceCommandsDeps extends Pick<
+  HostParts,
+  'core' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
+> {
   readonly membership: Pick<MembershipCommands, 'describe' | 'inviteLinkOf'>;
-  readonly network: Pick<PeerNetwork, 'listenBeyondLoopback'>;
-  readonly outbox: Outbox;
-  readonly status: Pick<StatusReporter, 'current'>;
 }
 
 export interface Retiring {

@@ -6,22 +6,15 @@
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../../shared/record/device-deletion.ts';
-import type { FileSharing } from '../../files/file-sharing.ts';
-import type { LogStore } from '../../storage/log-store.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { DetachedMessages } from '../recent/detached-messages.ts';
+import type { HostParts } from '../parts.ts';
 
 /** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
 
-export interface DeviceDeletionsDeps {
-  readonly detached: Pick<DetachedMessages, 'applyDeviceDeletion'>;
-  readonly files: Pick<FileSharing, 'trackDeleted'>;
-  readonly group: GroupState;
-  readonly history: Pick<History, 'isErased'>;
-  readonly store: Pick<LogStore, 'erase'>;
-}
+export type DeviceDeletionsDeps = Pick<
+  HostParts,
+  'detached' | 'files' | 'group' | 'history' | 'store'
+>;
 
 interface Authorised {
   readonly deletion: Message;

@@ -9,20 +9,16 @@ import { ALIAS, DIRECT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { createAlias } from '../../keys/alias.ts';
-import type { Identity } from '../../keys/identity.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { Members } from '../membership/members.ts';
+import type { HostParts } from '../parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
 import { CLOSED_BEFORE_STORED, badCommand } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 
-export interface DirectCommandsDeps {
-  readonly group: GroupState;
-  readonly identity: Identity;
-  readonly members: Pick<Members, 'aliases'>;
+export interface DirectCommandsDeps extends Pick<
+  HostParts,
+  'group' | 'identity' | 'members' | 'outbox'
+> {
   readonly membership: Pick<MembershipCommands, 'invites' | 'makeInvite'>;
-  readonly outbox: Outbox;
 }
 
 export class DirectCommands {

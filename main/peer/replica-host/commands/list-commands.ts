@@ -19,21 +19,16 @@ import {
   PICK,
 } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
+import type { HostParts } from '../parts.ts';
 import { badCommand } from './command-errors.ts';
 import type { ListDirectory, ListResult } from './list-directory.ts';
-import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export type { ListResult };
 
-export interface ListCommandsDeps {
+export interface ListCommandsDeps extends Pick<HostParts, 'group' | 'history' | 'outbox'> {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
-  readonly group: GroupState;
-  readonly history: History;
   readonly listDirectory: ListDirectory;
-  readonly outbox: Outbox;
 }
 
 export const NO_LIST = 'that message is no list';

@@ -23,15 +23,9 @@ import {
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { HostParts } from '../parts.ts';
 
-export interface ListDirectoryDeps {
-  readonly group: GroupState;
-  readonly history: History;
-  readonly status: StatusReporter;
-}
+export type ListDirectoryDeps = Pick<HostParts, 'group' | 'history' | 'status'>;
 
 export interface ListResult {
   readonly author: PersonKey;

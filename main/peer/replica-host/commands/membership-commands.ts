@@ -33,22 +33,15 @@ import {
 } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
-import type { Identity } from '../../keys/identity.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { Members } from '../membership/members.ts';
-import type { ClockMonitor } from '../runtime/clock-monitor.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
-import type { PeerNetwork } from '../runtime/network.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { HostParts } from '../parts.ts';
 import {
   badCommandAsync,
   CLOSED_BEFORE_STORED,
   badCommand,
   onlyAdminsCan,
 } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
@@ -64,16 +57,10 @@ const EARLIER_ADMIN_REJECTION = {
 
 const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited';
 
-export interface MembershipCommandsDeps {
-  readonly clocks: Pick<ClockMonitor, 'check'>;
-  readonly core: CoreRunner;
-  readonly group: GroupState;
-  readonly identity: Identity;
-  readonly members: Pick<Members, 'mail'>;
-  readonly network: PeerNetwork;
-  readonly outbox: Outbox;
-  readonly status: StatusReporter;
-}
+export type MembershipCommandsDeps = Pick<
+  HostParts,
+  'clocks' | 'core' | 'group' | 'identity' | 'members' | 'network' | 'outbox' | 'status'
+>;
 
 interface Removal {
   readonly who: PersonKey;

@@ -48,30 +48,22 @@ import {
 } from '../../../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import type { FileSharing } from '../../files/file-sharing.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { Lifecycle } from '../runtime/lifecycle.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { HostParts } from '../parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListDirectory } from './list-directory.ts';
 import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
-export interface MessageCommandsDeps {
+export interface MessageCommandsDeps extends Pick<
+  HostParts,
+  'files' | 'group' | 'history' | 'lifecycle' | 'outbox' | 'status'
+> {
   readonly additions: OwnAdditions;
-  readonly files: Pick<FileSharing, 'dropUnsent'>;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly listDirectory: ListDirectory;
-  readonly outbox: Outbox;
   readonly reduced: Pick<ReducedPictures, 'offer'>;
-  readonly status: StatusReporter;
   readonly topics: TopicCommands;
 }
 

@@ -17,19 +17,11 @@ import { DELETION, DEVICE_DELETION } from '../../../../shared/record/record-type
 import { encodeDeletion, isAddition } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { HostParts } from '../parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 import { badCommand } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 
-export interface OwnAdditionsDeps {
-  readonly group: GroupState;
-  readonly history: History;
-  readonly outbox: Outbox;
-  readonly status: Pick<StatusReporter, 'current'>;
-}
+export type OwnAdditionsDeps = Pick<HostParts, 'group' | 'history' | 'outbox' | 'status'>;
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
 

@@ -11,10 +11,7 @@ import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
-import type { History } from '../history.ts';
-import type { Lifecycle } from '../runtime/lifecycle.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
-import type { Outbox } from './outbox.ts';
+import type { HostParts } from '../parts.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
@@ -22,12 +19,11 @@ const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 
 /** Pictures beyond this many waiting ones keep only their thumbnail. */
 const WAITING_MAX = 50;
 
-export interface ReducedPicturesDeps {
+export interface ReducedPicturesDeps extends Pick<
+  HostParts,
+  'history' | 'lifecycle' | 'outbox' | 'status'
+> {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
-  readonly history: Pick<History, 'isErased'>;
-  readonly lifecycle: Pick<Lifecycle, 'isEnding' | 'timeouts'>;
-  readonly outbox: Pick<Outbox, 'send'>;
-  readonly status: Pick<StatusReporter, 'current'>;
   /** Resolves with whether the file servers bring a message's file to every device. */
   readonly isMailedWhole: (message: MessageId) => Promise<boolean>;
 }

@@ -29,19 +29,11 @@ import {
 } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
-import type { History } from '../history.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { Members } from '../membership/members.ts';
+import type { HostParts } from '../parts.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import { badCommandAsync, badCommand } from './command-errors.ts';
-import type { Outbox } from './outbox.ts';
 
-export interface TopicCommandsDeps {
-  readonly group: GroupState;
-  readonly history: History;
-  readonly members: Pick<Members, 'topics'>;
-  readonly outbox: Outbox;
-}
+export type TopicCommandsDeps = Pick<HostParts, 'group' | 'history' | 'members' | 'outbox'>;
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };

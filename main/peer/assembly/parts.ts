@@ -1,0 +1,36 @@
+/** The top layer of a peer's components; replica-host/parts.ts has those below. */
+import type { InfoCommands } from '../group-info/info-commands.ts';
+import type { InfoDirectory } from '../group-info/info-directory.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { Notes } from '../notes/notes.ts';
+import type { Push } from '../push/push.ts';
+import type { DeviceCommands } from '../replica-host/commands/device-commands.ts';
+import type { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
+import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
+import type { Greetings } from '../replica-host/commands/greetings.ts';
+import type { ListCommands } from '../replica-host/commands/list-commands.ts';
+import type { ListDirectory } from '../replica-host/commands/list-directory.ts';
+import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
+import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
+import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
+import type { TopicCommands } from '../replica-host/commands/topic-commands.ts';
+import type { HostParts } from '../replica-host/parts.ts';
+
+/** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
+export interface FeatureParts extends HostParts {
+  readonly additions: OwnAdditions;
+  readonly deviceDeletions: DeviceDeletions;
+  readonly devices: DeviceCommands;
+  readonly direct: DirectCommands;
+  readonly greetings: Greetings;
+  readonly info: InfoCommands;
+  readonly infoDirectory: InfoDirectory;
+  readonly listDirectory: ListDirectory;
+  readonly lists: ListCommands;
+  readonly mailbox: Mailbox;
+  readonly membership: MembershipCommands;
+  readonly messages: MessageCommands;
+  readonly notes: Notes;
+  readonly push: Push;
+  readonly topics: TopicCommands;
+}
