@@ -316,14 +316,9 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readControlRecords, readAdditions, readFiles, readNotes, readOne, readVoters } =
-      this.#run;
+    const { readAdditions, readByKind, readOne } = this.#run;
     const rowsBy = (): IterableIterator<unknown> => {
-      if (only === 'control-records') return readControlRecords.iterate(from, to);
-      if (only === 'voters') return readVoters.iterate(from, to);
-      if (only === 'files') return readFiles.iterate(from, to);
-      if (only === 'notes') return readNotes.iterate(from, to);
-      if (only === 'lists-and-changes') return this.#run.readListsAndChanges.iterate(from, to);
+      if (typeof only === 'string') return readByKind[only].iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
       return readAdditions.iterate(bytesOfHex(only.additionsBy), from, to);
     };

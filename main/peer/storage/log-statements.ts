@@ -1,6 +1,7 @@
 /** The prepared statements of `LogDatabase`. */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { storedId } from './log-row.ts';
+import type { EntryRange } from './log-store.ts';
 import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
 import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
@@ -19,11 +20,7 @@ export interface LogStatements {
   readonly know: SqlStatement;
   readonly hasId: SqlStatement;
   readonly readOne: SqlStatement;
-  readonly readVoters: SqlStatement;
-  readonly readControlRecords: SqlStatement;
-  readonly readFiles: SqlStatement;
-  readonly readNotes: SqlStatement;
-  readonly readListsAndChanges: SqlStatement;
+  readonly readByKind: Readonly<Record<Extract<EntryRange['only'], string>, SqlStatement>>;
   readonly readAdditions: SqlStatement;
 }
 
@@ -37,6 +34,12 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     kind,
     id: storedId({ id: PACKED.id, kind, seq }),
     hash: PACKED_HASH,
+  };
+  /** Reads the matching entries in a range of seqs. A partial index applies only if `where` repeats its condition exactly. */
+  const select = (where: string, index?: string): SqlStatement => {
+    const table = index === undefined ? 'log' : `log INDEXED BY ${index}`;
+    const sql = `SELECT ${LOG_COLUMNS} FROM ${table} WHERE ${where} AND seq BETWEEN ? AND ? ORDER BY seq`;
+    return db.prepare(sql).raw();
   };
   return {
     begin: db.prepare('BEGIN IMMEDIATE'),
@@ -57,44 +60,16 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
          crc = excluded.crc`,
     ),
     hasId: db.prepare('SELECT 1 FROM log WHERE id = ?').pluck(),
-    readOne: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE id = ? AND kind = 0 AND seq BETWEEN ? AND ?`)
-      .raw(),
-    readVoters: db
-      .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE kind = 1 AND seq BETWEEN ? AND ? ORDER BY seq`)
-      .raw(),
-    readControlRecords: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_acts
-         WHERE ${IS_ACT} AND seq BETWEEN ? AND ?
-         ORDER BY seq`,
-      )
-      .raw(),
-    readFiles: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_files
-         WHERE ${IS_FILE} AND seq BETWEEN ? AND ? ORDER BY seq`,
-      )
-      .raw(),
-    readNotes: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_notes
-           WHERE ${IS_NOTE} AND seq BETWEEN ? AND ? ORDER BY seq`,
-      )
-      .raw(),
-    readListsAndChanges: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log
-           WHERE kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25')
-           AND seq BETWEEN ? AND ? ORDER BY seq`,
-      )
-      .raw(),
-    readAdditions: db
-      .prepare(
-        `SELECT ${LOG_COLUMNS} FROM log INDEXED BY log_edits
-         WHERE ${IS_ADDITION} AND author = ? AND seq BETWEEN ? AND ?
-         ORDER BY seq`,
-      )
-      .raw(),
+    readOne: select('id = ? AND kind = 0'),
+    readByKind: {
+      voters: select('kind = 1'),
+      'control-records': select(IS_ACT, 'log_acts'),
+      files: select(IS_FILE, 'log_files'),
+      notes: select(IS_NOTE, 'log_notes'),
+      'lists-and-changes': select(
+        "kind = 0 AND substr(body, 1, 1) IN (x'04', x'20', x'23', x'25')",
+      ),
+    },
+    readAdditions: select(`${IS_ADDITION} AND author = ?`, 'log_edits'),
   };
 }
