@@ -7,7 +7,7 @@ import { FrameDecoder } from '../../main/peer/network/connection/frame-codec.ts'
 import { FRAME, knockFrame } from '../../main/peer/network/connection/handshake.ts';
 import { FRAME_BYTES_MAX } from '../../main/peer/network/limits.ts';
 import type { RefusalCode } from '../../main/peer/network/connections.ts';
-import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
+import { TlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { PeerProcess } from './peer-process.ts';
 import { plainNetwork, withTrial } from './trial.ts';
 import { home, closing, strangerAt } from './fixtures/strangers.ts';
@@ -37,7 +37,7 @@ test('a former invitee at an offline member’s address does not learn who dials
     const { port } = await away.event('ready');
     await away.kill();
     const calls: number[][] = [];
-    const carrier = createTlsTransport();
+    const carrier = new TlsTransport();
     const accepted = ({ binding, stream }: Channel): void => {
       const decoder = new FrameDecoder(FRAME_BYTES_MAX);
       const kinds: number[] = [];

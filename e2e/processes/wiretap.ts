@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { ConnectionLimiter } from '../../main/peer/network/connection-limiter.ts';
-import { createTlsTransport } from '../../main/platform/network/tls-transport.ts';
+import { TlsTransport } from '../../main/platform/network/tls-transport.ts';
 import { loopback, type TestNetwork } from './test-network.ts';
 
 /** Transforms an intercepted chunk; the default forwards it unchanged. */
@@ -67,7 +67,7 @@ export class TlsInterceptor {
   /** The intercepted plaintext. */
   readonly words: Buffer[] = [];
   target = 0;
-  readonly #carrier = createTlsTransport();
+  readonly #carrier = new TlsTransport();
   readonly #gate = new ConnectionLimiter(() => performance.now());
   #port = 0;
 

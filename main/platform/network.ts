@@ -8,14 +8,14 @@ import { openPortCommand } from './network/firewall.ts';
 import { nextFreePort } from './network/free-port.ts';
 import { machineHosts } from './network/interfaces.ts';
 import { probePort } from './network/port-probe.ts';
-import { createTlsTransport } from './network/tls-transport.ts';
+import { TlsTransport } from './network/tls-transport.ts';
 import { createTunnelOpener } from './network/tls-tunnel.ts';
 
 export const network: Network = {
   createTransport: (dht) =>
     dht === undefined
-      ? createTlsTransport()
-      : combineTransports(createTlsTransport(), createDhtTransport(dht)),
+      ? new TlsTransport()
+      : combineTransports(new TlsTransport(), createDhtTransport(dht)),
   createTunnelOpener,
   machineHosts,
   probePort,

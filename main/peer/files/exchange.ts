@@ -12,7 +12,7 @@ import {
 import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { Connections } from '../network/connections.ts';
+import type { ConnectionManager } from '../network/connection-manager.ts';
 import { ReplicaCheck } from './replica-check.ts';
 import { Download } from './download.ts';
 import { DownloadFlowControl } from './flow-control.ts';
@@ -28,7 +28,10 @@ export interface FileExchangeOptions {
   readonly blobs: BlobStore;
   /** Replaces {@link BlobStore.begin}, so that the quota can refuse a download. */
   readonly begin: BlobStore['begin'];
-  readonly connections: () => Pick<Connections, 'sendFrameAndWait' | 'ping' | 'sendFrame'> | null;
+  readonly connections: () => Pick<
+    ConnectionManager,
+    'sendFrameAndWait' | 'ping' | 'sendFrame'
+  > | null;
   /** The starting chunk of each {@link Download}. */
   readonly first: number;
   /** Looks up a file that undeleted records reference. No other file is served. */

@@ -16,7 +16,7 @@ import { FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
-import type { Connections } from '../network/connections.ts';
+import type { ConnectionManager } from '../network/connection-manager.ts';
 import { BlobStore, type BlobStoreListener } from './blob-store.ts';
 import { FileChangeThrottle } from './change-throttle.ts';
 import {
@@ -56,7 +56,7 @@ export interface FileSharingDeps {
   /** This peer's public key. */
   readonly self: PeerKey;
   readonly options: FileSharingOptions;
-  readonly connections: () => Connections | null;
+  readonly connections: () => ConnectionManager | null;
   readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
   readonly isOver: () => boolean;

@@ -7,15 +7,14 @@ import type { PeerId } from '../../../shared/protocol/types.ts';
 import { HEADER_BYTES } from './connection/frame-codec.ts';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { FRAME } from './connection/handshake.ts';
-import { createConnections } from './connection-manager.ts';
-import { fullMessage, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
+import { fullMessage, overTls, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
 import { relayFrame, CircuitRelay, type CircuitRelayOwner } from './circuit-relay.ts';
 
 const group = createGroup(founder.publicKey);
 const opened: TestPeer[] = [];
 
 async function listening(options: TestPeerOptions): Promise<TestPeer> {
-  const peer = new TestPeer(createConnections, { group, ...options });
+  const peer = new TestPeer(overTls, { group, ...options });
   opened.push(peer);
   return peer.listen();
 }

@@ -1,5 +1,5 @@
 /**
- * The `Connections` contract over TCP, and what needs real sockets: malformed input, idle and half-open connections,
+ * The `ConnectionManager` contract over TCP, and what needs real sockets: malformed input, idle and half-open connections,
  * network cuts and slow readers.
  */
 import { createServer, connect, type Server, type Socket } from 'node:net';
@@ -30,14 +30,15 @@ import {
   UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from './limits.ts';
 import type { Transport } from './transport.ts';
-import { createConnections } from './connection-manager.ts';
-import type { Connections, ConnectionsOptions } from './connections.ts';
+import { ConnectionManager } from './connection-manager.ts';
+import type { ConnectionsOptions } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import {
   fullMessage,
   describeConnectionsContract,
   type RecordedConnectionEvent,
   numbered,
+  overTls,
   TestPeer,
   type TestPeerOptions,
 } from './connections.acceptance.ts';
@@ -46,7 +47,7 @@ const group = createGroup(founder.publicKey);
 const opened: { close: () => unknown }[] = [];
 
 async function listening(options: TestPeerOptions): Promise<TestPeer> {
-  const peer = new TestPeer(createConnections, { group, ...options });
+  const peer = new TestPeer(overTls, { group, ...options });
   opened.push({ close: () => peer.links.close() });
   return peer.listen();
 }
@@ -83,8 +84,8 @@ test('a joining peer reports a seed as its own address only if no other seed exi
   const toldOf = async (
     ...seeds: readonly string[]
   ): Promise<readonly RecordedConnectionEvent[]> => {
-    const create = (options: ConnectionsOptions): Connections =>
-      createConnections(options, carrier);
+    const create = (options: ConnectionsOptions): ConnectionManager =>
+      new ConnectionManager(options, carrier);
     const newcomer = new TestPeer(create, { id: 8, group: null, port: 6001 });
     opened.push({ close: () => newcomer.links.close() });
     for (const seed of seeds) newcomer.links.addSeed(seed);
@@ -107,7 +108,7 @@ test.each([
     dial: () => Promise.reject(new Error('nobody is dialled')),
     close: () => Promise.resolve(),
   };
-  const peer = new TestPeer((options) => createConnections(options, carrier), {
+  const peer = new TestPeer((options) => new ConnectionManager(options, carrier), {
     id: 1,
     group,
     port,
@@ -173,11 +174,11 @@ class Cable {
 }
 
 describe('connections over TLS', () => {
-  describeConnectionsContract(createConnections, { isRefused: true });
+  describeConnectionsContract(overTls, { isRefused: true });
 
   test('report a port that is in use', async () => {
     const first = await listening({ id: 1 });
-    const second = new TestPeer(createConnections, { id: 2, group, port: first.port });
+    const second = new TestPeer(overTls, { id: 2, group, port: first.port });
     const listened = await second.links.listen();
     expect(listened.ok ? null : listened.error).toMatchObject({ code: 'PORT_IN_USE', fatal: true });
     expect(listened.ok ? '' : listened.error.message).toContain(first.address);

@@ -1,9 +1,8 @@
 /**
- * Implements `Connections`: listens and dials through a transport, and keeps one connection per pair of peers. If two processes have
+ * Listens and dials through a transport, and keeps one connection per pair of peers. If two processes have
  * two connections, the peer with the higher id chooses which to keep, because it sends WELCOME last. The connection that it chose first
  * is kept for as long as it answers pings. The manager never interprets messages.
  */
-import { network } from '#platform/network';
 import { assert } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import { type IndirectConnection, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
@@ -38,7 +37,6 @@ import {
   JOINING_REFUSAL,
   type HandshakeSide,
   VERSIONS,
-  type Versions,
   versionRefusal,
 } from './connection/handshake.ts';
 import {
@@ -51,7 +49,7 @@ import {
   IDLE_TIMEOUT_MS,
 } from './limits.ts';
 import { type Group, groupOf } from '../keys/group-id.ts';
-import type { AuthenticatedPeer, Connections, ConnectionsOptions, Refusal } from './connections.ts';
+import type { AuthenticatedPeer, ConnectionsOptions, Refusal } from './connections.ts';
 import { CircuitRelay } from './circuit-relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
@@ -62,24 +60,15 @@ const watches = new SharedTimer(WATCH_MS);
 /** Size of the cache of encoded messages. */
 const ENCODED_KEPT = 4;
 
-/** Opens nothing before `listen`. Only tests pass `versions`. */
-export function createConnections(
-  options: ConnectionsOptions,
-  transport: Transport = network.createTransport(),
-  versions: Versions = VERSIONS,
-): Connections {
-  return new ConnectionManager(options, transport, versions);
-}
-
 interface ThrottledConnection extends EstablishedConnection {
   /** The connection's share of the read budget. It applies only while the peer is a stranger: never a voter, and no learner. */
   readonly part: ReadBudgetShare;
 }
 
-class ConnectionManager implements Connections {
+/** The connections to the peers of one group. Opens nothing before `listen`. */
+export class ConnectionManager {
   readonly #options: ConnectionsOptions;
   readonly #transport: Transport;
-  readonly #versions: Versions;
   readonly #outbound: OutboundConnections;
   readonly #relay: CircuitRelay;
   readonly #limiter = new ConnectionLimiter(() => performance.now());
@@ -100,12 +89,11 @@ class ConnectionManager implements Connections {
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
-  constructor(options: ConnectionsOptions, transport: Transport, versions: Versions) {
+  constructor(options: ConnectionsOptions, transport: Transport) {
     const nameBytes = encodeUtf8(options.self.name).length;
     assert(nameBytes <= NAME_BYTES_MAX, 'the name fits into a HELLO frame');
     this.#options = options;
     this.#transport = transport;
-    this.#versions = versions;
     this.#group = options.group;
     this.#relay = new CircuitRelay({
       enter: (from, close) => this.#enter(from, close),
@@ -152,6 +140,7 @@ class ConnectionManager implements Connections {
     };
   }
 
+  /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
   async listen(): Promise<Result<Listening, PeerError>> {
     const host = bareHost(this.#options.host);
     const at = { host, port: this.#options.port };
@@ -176,6 +165,10 @@ class ConnectionManager implements Connections {
     return ok(this.#listening);
   }
 
+  /**
+   * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
+   * message must not change afterwards: its encoding is cached by object identity.
+   */
   send(to: PeerId, message: ProtocolMessage): void {
     const isLong = message.kind === 'entries' && message.entries.length >= COMPACT_ENTRIES_MIN;
     if (isLong && this.#connectionWithFeature(FEATURE.compactEntries, to) !== null)
@@ -185,10 +178,15 @@ class ConnectionManager implements Connections {
     if (message.kind === 'fetch') this.#established.get(to)?.connection.flush();
   }
 
+  /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
   sendFrame(to: PeerId, feature: number, content: Uint8Array): void {
     this.#connectionWithFeature(feature, to)?.send(featureFrame(feature, content));
   }
 
+  /**
+   * Like {@link sendFrame}, with backpressure for bulk data: resolves when the system has taken the frame. False if it
+   * was dropped.
+   */
   sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
     return (
       this.#connectionWithFeature(feature, to)?.sendFrameAndWait(feature, content) ??
@@ -201,10 +199,12 @@ class ConnectionManager implements Connections {
     return hasFeature(connection?.hello?.features ?? 0, feature) ? (connection ?? null) : null;
   }
 
+  /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
   async ping(to: PeerId): Promise<number | null> {
     return (await this.#established.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
   }
 
+  /** Sends a presence update to one connected peer, or to all. */
   sendPresence(presence: Presence, to?: PeerId): void {
     const frame = sealFrame(encodePresence(presence, HEADER_BYTES));
     for (const [id, { connection }] of this.#established) {
@@ -212,6 +212,7 @@ class ConnectionManager implements Connections {
     }
   }
 
+  /** Bytes queued for this peer; 0 if it is not connected. */
   queuedBytes(to: PeerId): number {
     const connection = this.#established.get(to)?.connection;
     if (connection === undefined) return 0;
@@ -244,6 +245,7 @@ class ConnectionManager implements Connections {
     }
   }
 
+  /** The connections that go through the DHT or a relay. */
   indirectConnections(): readonly IndirectConnection[] {
     return [...this.#established.values()].flatMap(({ connection, peer }) => {
       const route = connection.route();
@@ -271,22 +273,27 @@ class ConnectionManager implements Connections {
     return frame;
   }
 
+  /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
   setAddresses(members: readonly Member[]): void {
     this.#outbound.setPeers(members);
   }
 
+  /** Resets the long backoff for these peers, which are known to be up or are needed. */
   resetBackoff(ids: readonly PeerId[]): void {
     this.#outbound.resetBackoff(ids);
   }
 
+  /** An extra address, `[ID:]HOST:PORT`, dialled until it is connected. This peer's own addresses are ignored. */
   addSeed(address: string): void {
     this.#outbound.addSeed(address);
   }
 
+  /** Sends the refusal and closes; `disconnected` follows. The peer is then redialled with a long backoff. */
   disconnect(peer: PeerId, refusal: Refusal): void {
     this.#established.get(peer)?.connection.refuse(refusal);
   }
 
+  /** Flushes the send queues for a bounded time, then closes every connection and the port. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -313,7 +320,7 @@ class ConnectionManager implements Connections {
   #hello(): Hello {
     const { features, self, nonce, promised } = this.#options;
     return {
-      versions: this.#versions,
+      versions: VERSIONS,
       features,
       group: this.#group?.id ?? null,
       id: self.id,
@@ -411,7 +418,7 @@ class ConnectionManager implements Connections {
   /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
   #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
-    const versionMismatch = versionRefusal(this.#versions, hello.versions);
+    const versionMismatch = versionRefusal(VERSIONS, hello.versions);
     const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, hello.group];
     if (
       versionMismatch !== null ||

@@ -1,7 +1,9 @@
 /**
- * The acceptance suite of `Connections`, run over every transport. Each test peer records its events, and the tests
+ * The acceptance suite of `ConnectionManager`, run over every transport. Each test peer records its events, and the tests
  * wait for conditions on these, never for a fixed time.
  */
+import { TlsTransport } from '../../platform/network/tls-transport.ts';
+import { ConnectionManager } from './connection-manager.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
@@ -13,10 +15,13 @@ import { createLogger } from '../../platform/logger.ts';
 import { createGroup, type Group } from '../keys/group-id.ts';
 import { createIdentity, createNonce, type Identity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
-import type { ConnectionRefused, Connections, ConnectionsOptions, Refusal } from './connections.ts';
+import type { ConnectionRefused, ConnectionsOptions, Refusal } from './connections.ts';
 
 /** Creates connection managers that can reach each other. */
-export type CreateConnections = (options: ConnectionsOptions) => Connections;
+export type CreateConnections = (options: ConnectionsOptions) => ConnectionManager;
+
+export const overTls: CreateConnections = (options) =>
+  new ConnectionManager(options, new TlsTransport());
 
 /** One call of a handler. */
 export type RecordedConnectionEvent =
@@ -55,7 +60,7 @@ export class TestPeer {
   readonly id: PeerId;
   readonly nonce: number;
   readonly logged: string[] = [];
-  readonly links: Connections;
+  readonly links: ConnectionManager;
   address = '';
   port = 0;
   #waiting: (() => void)[] = [];

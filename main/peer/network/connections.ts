@@ -6,17 +6,16 @@
  * tests it.
  */
 import type { Features } from '../../../shared/features.ts';
-import type { JoinFailureCause, IndirectConnection, PeerError } from '../../../shared/model.ts';
+import type { JoinFailureCause } from '../../../shared/model.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { Epoch, Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../logger.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { AttachEndpoint } from './pages/group-endpoint.ts';
-import type { TransportOwner, Listening } from './transport.ts';
+import type { TransportOwner } from './transport.ts';
 import type { Credentials } from './connection/credentials.ts';
 
 /** Why a connection is refused. */
@@ -80,7 +79,7 @@ export interface AuthenticatedPeer {
   readonly remoteGroupId: Uint8Array | null;
 }
 
-/** A connection that was refused during its handshake, or later through {@link Connections.disconnect}. */
+/** A connection that was refused during its handshake, or later through `ConnectionManager.disconnect`. */
 export interface ConnectionRefused extends Refusal {
   /** The side that refused. */
   readonly by: 'them' | 'us';
@@ -103,7 +102,7 @@ export interface ConnectionRefused extends Refusal {
 
 /**
  * Events for the owner of the connections. Called synchronously, one at a time, never from inside a method of
- * `Connections` except `close()`, and never after `close()` was called.
+ * `ConnectionManager` except `close()`, and never after `close()` was called.
  */
 export interface ConnectionHandlers {
   /** A joining peer has learned its group from a seed. Called before `connected`. */
@@ -195,40 +194,4 @@ export interface ConnectionsOptions {
   /** Frame handlers by feature number. Frames of other features are ignored. */
   readonly frames: ReadonlyMap<number, FeatureFrameHandler>;
   readonly log: Logger;
-}
-
-/** The connections to the peers of one group. Dialling starts with `listen`. */
-export interface Connections {
-  /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
-  readonly listen: () => Promise<Result<Listening, PeerError>>;
-  /**
-   * Sends in order, or drops the message if `to` is not connected. Calls in one tick are batched into one write. The
-   * message must not change afterwards: its encoding is cached by object identity.
-   */
-  readonly send: (to: PeerId, message: ProtocolMessage) => void;
-  /** Like {@link send}, for a feature's frame; also dropped if the peer lacks the feature. */
-  readonly sendFrame: (to: PeerId, feature: number, content: Uint8Array) => void;
-  /**
-   * Like {@link sendFrame}, with backpressure for bulk data: resolves when the system has taken the frame. False if it
-   * was dropped.
-   */
-  readonly sendFrameAndWait: (to: PeerId, feature: number, content: Uint8Array) => Promise<boolean>;
-  /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
-  readonly ping: (to: PeerId) => Promise<number | null>;
-  /** Sends a presence update to one connected peer, or to all. */
-  readonly sendPresence: (presence: Presence, to?: PeerId) => void;
-  /** Bytes queued for this peer; 0 if it is not connected. */
-  readonly queuedBytes: (to: PeerId) => number;
-  /** The connections that go through the DHT or a relay. */
-  readonly indirectConnections: () => readonly IndirectConnection[];
-  /** Replaces the list of peers to dial. A seed stays a seed until its id is in this list. */
-  readonly setAddresses: (members: readonly Member[]) => void;
-  /** Resets the long backoff for these peers, which are known to be up or are needed. */
-  readonly resetBackoff: (ids: readonly PeerId[]) => void;
-  /** An extra address, `[ID:]HOST:PORT`, dialled until it is connected. This peer's own addresses are ignored. */
-  readonly addSeed: (address: string) => void;
-  /** Sends the refusal and closes; `disconnected` follows. The peer is then redialled with a long backoff. */
-  readonly disconnect: (peer: PeerId, refusal: Refusal) => void;
-  /** Flushes the send queues for a bounded time, then closes every connection and the port. Idempotent. */
-  readonly close: () => Promise<void>;
 }

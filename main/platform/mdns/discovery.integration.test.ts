@@ -8,7 +8,7 @@ import { must } from '../../../shared/assert.ts';
 import { createLogger } from '../logger.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
-import { createTlsTransport } from '../network/tls-transport.ts';
+import { TlsTransport } from '../network/tls-transport.ts';
 import { askToJoin } from './join-request.ts';
 import { MdnsDiscovery } from './discovery.ts';
 import { FakeMulticastNetwork } from './testing/fake-network.ts';
@@ -205,7 +205,7 @@ describe('on loopback', () => {
       asked.push(name);
       return new Promise(() => undefined);
     });
-    const dialled = await createTlsTransport().dial(place);
+    const dialled = await new TlsTransport().dial(place);
     if (!dialled.ok) throw new Error(dialled.error.why);
     const { stream } = dialled.value;
     let heard = '';
@@ -236,7 +236,7 @@ async function showTo(
 }
 
 test('a member whose nonce does not match its commitment is rejected', async () => {
-  const carrier = createTlsTransport();
+  const carrier = new TlsTransport();
   const host = {
     enter: () => ({ release: () => undefined }),
     accepted: ({ stream }: Channel<Duplex>) => {

@@ -13,7 +13,7 @@ import type {
   DiscoveringPeer,
   VisibleGroup,
 } from '../../peer/network/local-discovery.ts';
-import { createTlsTransport } from '../network/tls-transport.ts';
+import { TlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../peer/logger.ts';
 import { answerJoinRequest } from './join-request.ts';
 import { MemberBeacons } from './member-beacons.ts';
@@ -103,7 +103,7 @@ export class MdnsDiscovery implements LocalDiscovery {
     name: string,
     decide: (asker: JoinRequester) => Promise<string | null>,
   ): Promise<() => void> {
-    const transport = createTlsTransport();
+    const transport = new TlsTransport();
     const limiter = new ConnectionLimiter(() => performance.now());
     const listening = await transport.listen(
       { host: '0.0.0.0', port: 0 },

@@ -15,7 +15,7 @@ import { hexOf } from '../../peer/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { JoinRequester } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';
-import { createTlsTransport } from '../network/tls-transport.ts';
+import { TlsTransport } from '../network/tls-transport.ts';
 
 const NONCE_BYTES = 16;
 const HASH_BYTES = 32;
@@ -33,7 +33,7 @@ export async function askToJoin(
   name: string,
   { shown, signal }: { readonly shown: (number: string) => void; readonly signal: AbortSignal },
 ): Promise<Result<string, 'no-answer' | 'refused'>> {
-  const dialled = await createTlsTransport().dial(place);
+  const dialled = await new TlsTransport().dial(place);
   if (!dialled.ok) return err('no-answer');
   const { binding, stream } = dialled.value;
   signal.addEventListener('abort', () => stream.destroy(), { once: true });

@@ -10,7 +10,7 @@ import type { Transport } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { createDhtTransport, relayKeys } from './dht-transport.ts';
 import { describeConnectionsContract } from '../../peer/network/connections.acceptance.ts';
-import { createConnections } from '../../peer/network/connection-manager.ts';
+import { ConnectionManager } from '../../peer/network/connection-manager.ts';
 import { openLocalDht, type LocalDht } from './testing/local-dht.ts';
 
 let network: LocalDht;
@@ -123,7 +123,7 @@ describe('the DHT transport', () => {
 describe('connections through the DHT', () => {
   describeConnectionsContract(
     (options) =>
-      createConnections(
+      new ConnectionManager(
         options,
         announced(options.self.identity.privateKey, options.group?.id ?? null),
       ),

@@ -7,7 +7,7 @@ import { networkInterfaces } from 'node:os';
 import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
 import type { Address } from '../../peer/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
-import { createTlsTransport } from './tls-transport.ts';
+import { TlsTransport } from './tls-transport.ts';
 
 /** Private, link-local and VPN (shared) address ranges. */
 const PRIVATE = [
@@ -25,7 +25,7 @@ export async function probePort(
   platform: NodeJS.Platform = process.platform,
 ): Promise<AddressProbeResult> {
   const { host } = address;
-  const transport = createTlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
+  const transport = new TlsTransport(platform === 'win32' ? WINDOWS_CONNECT_MS : CONNECT_MS);
   const tried = await transport.dial(address);
   if (tried.ok) {
     tried.value.stream.destroy();

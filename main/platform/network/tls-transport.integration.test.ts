@@ -2,10 +2,10 @@ import type { Duplex } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Channel } from '../../peer/network/transport.ts';
 import { READ_AHEAD_BYTES } from '../../peer/network/limits.ts';
-import { createTlsTransport } from './tls-transport.ts';
+import { TlsTransport } from './tls-transport.ts';
 
 test('both ends have a minimal high-water mark, and the limiter learns how many bytes a client has sent', async () => {
-  const carrier = createTlsTransport();
+  const carrier = new TlsTransport();
   const accepted: Channel<Duplex>[] = [];
   const left: number[] = [];
   const listening = await carrier.listen(

@@ -45,17 +45,8 @@ const CUT: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 /** A DHT pseudo-address is never looked up in the DNS. */
 const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
 
-/** Opens nothing before `listen` or `dial`. `connectMs`: the TCP connect timeout. */
-export function createTlsTransport(connectMs = CONNECT_MS): Transport<Duplex> {
-  const transport = new TlsTransport(connectMs);
-  return {
-    listen: (at, owner) => transport.listen(at, owner),
-    dial: (to) => transport.dial(to),
-    close: () => transport.close(),
-  };
-}
-
-class TlsTransport {
+/** Opens nothing before `listen` or `dial`. */
+export class TlsTransport implements Transport<Duplex> {
   readonly #connectMs: number;
   readonly #dialling = new Set<Socket>();
   /** The open sockets of both directions: dialled and accepted. */
@@ -63,7 +54,8 @@ class TlsTransport {
   #listener: TcpListener | null = null;
   #unwatch = (): void => undefined;
 
-  constructor(connectMs: number) {
+  /** `connectMs`: the TCP connect timeout. */
+  constructor(connectMs = CONNECT_MS) {
     this.#connectMs = connectMs;
   }
 

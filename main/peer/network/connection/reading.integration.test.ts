@@ -13,8 +13,7 @@ import {
   WORK_PER_TURN_MAX,
 } from '../limits.ts';
 import { FrameReader } from './frame-reader.ts';
-import { createConnections } from '../connection-manager.ts';
-import { numbered, TestPeer } from '../connections.acceptance.ts';
+import { numbered, overTls, TestPeer } from '../connections.acceptance.ts';
 import { RawPeer } from '../testing/raw-peer.ts';
 
 const group = createGroup(founder.publicKey);
@@ -25,7 +24,7 @@ afterEach(async () => {
 });
 
 async function listening(): Promise<TestPeer> {
-  const peer = new TestPeer(createConnections, { id: 1, group });
+  const peer = new TestPeer(overTls, { id: 1, group });
   opened.push({ close: () => peer.links.close() });
   return peer.listen();
 }

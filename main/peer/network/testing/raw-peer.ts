@@ -28,7 +28,7 @@ import {
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 import type { Refusal } from '../connections.ts';
-import { createTlsTransport } from '../../../platform/network/tls-transport.ts';
+import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 
 /** How a raw peer differs from an honest one. */
 export interface RawPeerOptions {
@@ -62,7 +62,7 @@ export class RawPeer {
 
   /** Opens the channel without sending anything. */
   static async dial(options: RawPeerOptions): Promise<RawPeer> {
-    const channel = await createTlsTransport().dial({ host: '127.0.0.1', port: options.port });
+    const channel = await new TlsTransport().dial({ host: '127.0.0.1', port: options.port });
     if (!channel.ok) throw new Error(channel.error.why);
     return new RawPeer(options, channel.value);
   }

@@ -9,12 +9,8 @@ import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Identity } from '../../keys/identity.ts';
 import { missingAddonError } from '../../missing-addon.ts';
-import { createConnections } from '../../network/connection-manager.ts';
-import type {
-  ConnectionHandlers,
-  Connections,
-  ConnectionsOptions,
-} from '../../network/connections.ts';
+import { ConnectionManager } from '../../network/connection-manager.ts';
+import type { ConnectionHandlers, ConnectionsOptions } from '../../network/connections.ts';
 import type { Listening, Transport } from '../../network/transport.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../../network/webrtc/signalling.ts';
@@ -57,7 +53,7 @@ export class PeerNetwork {
   readonly #signalling = new SignallingSlot();
   readonly #deps: PeerNetworkDeps;
   readonly #gate: CatchUpGate;
-  #connections: Connections | null = null;
+  #connections: ConnectionManager | null = null;
   #listening: Listening | null = null;
   #reachability: Reachability;
   /** The peer listens on loopback until its first invite: `PeerOptions.opensLate`. */
@@ -82,7 +78,7 @@ export class PeerNetwork {
   }
 
   /** Null until this peer listens. */
-  get connections(): Connections | null {
+  get connections(): ConnectionManager | null {
     return this.#connections;
   }
 
@@ -191,11 +187,11 @@ export class PeerNetwork {
     await this.#connections?.close();
   }
 
-  #createConnections(port: number): Connections {
+  #createConnections(port: number): ConnectionManager {
     const { checked, core, group, identity, metadata, nonce, options } = this.#deps;
     const { host, name, selfId } = metadata.current;
     const { features = OWN_FEATURES } = options;
-    const connections = createConnections(
+    const connections = new ConnectionManager(
       {
         self: { id: selfId, name, identity },
         nonce,
