@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { PeerError } from '../../shared/model.ts';
+import { parseJson } from '../../shared/parse-json.ts';
 import type { Logger } from './logger.ts';
 
 export interface StateFileOptions<Data> {
@@ -43,7 +44,7 @@ export function readStateFile<Data>(options: StateFileOptions<Data>): StateFile<
       return setAsidePaths(path).length === 0
         ? { kind: 'missing' }
         : damaged(options, 'not replaced', true);
-    const json = parseJson(text);
+    const json = parseJson(text) ?? null;
     const parsed = v.safeParse(schema, json);
     if (parsed.success) return { kind: 'read', data: parsed.output };
     files.documents.rename(path, setAsidePath(path, setAsidePaths(path).length + 1));
@@ -65,7 +66,7 @@ export async function readLargeStateFile<Data>(
   const path = files.join(folder, name);
   try {
     const text = await textOf(path);
-    const parsed = v.safeParse(schema, parseJson(text ?? ''));
+    const parsed = v.safeParse(schema, parseJson(text ?? '') ?? null);
     if (parsed.success) return { kind: 'read', data: parsed.output };
     // An editor may have saved it in another encoding.
     if (text !== null && files.documents.read(path) !== null) return readStateFile(options);
@@ -112,12 +113,4 @@ export function setAsidePaths(path: string): readonly string[] {
 
 function setAsidePath(path: string, number: number): string {
   return number === 1 ? `${path}.damaged` : `${path}.damaged.${number}`;
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

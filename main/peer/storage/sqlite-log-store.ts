@@ -2,7 +2,6 @@
  * The client side of the SQLite log store. It packs writes, and sends them and all reads to the storage server in one
  * FIFO queue. A write that is not urgent is buffered until an urgent one, a read or a timer flushes it.
  */
-import type { Timer } from '#platform/runtime';
 import { type StoragePort, workers } from '#platform/workers';
 import { assert } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
@@ -11,6 +10,7 @@ import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
+import { Alarm } from '../clock.ts';
 import type {
   EntryRange,
   FolderMetadata,
@@ -73,7 +73,7 @@ class SqliteLogStore implements LogStore {
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
   #lastWrite = 0;
-  #lazyTimer: Timer | null = null;
+  readonly #lazyFlush = new Alarm(() => this.#flush());
   /** Resolves when the last pin is released. */
   #unpinned: Promise<void> = Promise.resolve();
   #ended = false;
@@ -112,7 +112,7 @@ class SqliteLogStore implements LogStore {
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
     this.#lastWrite = number;
     if (urgent) this.#flush();
-    else this.#lazyTimer ??= setTimeout(() => this.#flush(), LAZY_MS);
+    else this.#lazyFlush.within(LAZY_MS);
   }
 
   erase(deletion: Message): void {
@@ -189,8 +189,7 @@ class SqliteLogStore implements LogStore {
   }
 
   #flush(): void {
-    if (this.#lazyTimer !== null) clearTimeout(this.#lazyTimer);
-    this.#lazyTimer = null;
+    this.#lazyFlush.clear();
     if (this.#ended || this.#packedUpTo === null) return;
     const packed = this.#packer.take();
     this.#packer.reset();

@@ -6,6 +6,7 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
+import { Alarm } from '../clock.ts';
 import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
 import { BackgroundCheck } from './integrity-check.ts';
@@ -100,7 +101,7 @@ export class StorageServer {
   readonly #folder: string;
   readonly #reply: (message: StorageReply) => void;
   #checkTimer: Timer | null = null;
-  #purgeTimer: Timer | null = null;
+  readonly #purge = new Alarm(() => this.#checkpoint());
   #failed = false;
 
   constructor(db: LogDatabase, folder: string, reply: (message: StorageReply) => void) {
@@ -139,8 +140,7 @@ export class StorageServer {
       for (const answer of answers) this.#reply(answer);
     }
     if (!closes) {
-      if (this.#db.hasErasedDataInWal)
-        this.#purgeTimer ??= setTimeout(() => this.#checkpoint(), WAL_PURGE_MS);
+      if (this.#db.hasErasedDataInWal) this.#purge.within(WAL_PURGE_MS);
       return 'open';
     }
     this.#close();
@@ -207,8 +207,7 @@ export class StorageServer {
   }
 
   #checkpoint(): void {
-    if (this.#purgeTimer !== null) clearTimeout(this.#purgeTimer);
-    this.#purgeTimer = null;
+    this.#purge.clear();
     const error = this.#failed ? null : this.#db.checkpoint();
     if (error !== null) this.#fail(error);
   }
@@ -221,7 +220,7 @@ export class StorageServer {
 
   #close(): void {
     if (this.#checkTimer !== null) clearTimeout(this.#checkTimer);
-    if (this.#purgeTimer !== null) clearTimeout(this.#purgeTimer);
+    this.#purge.clear();
     this.#db.close();
   }
 }

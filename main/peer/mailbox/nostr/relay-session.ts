@@ -2,7 +2,6 @@
  * The requests and replies on one socket: publishing, queries, live subscriptions and AUTH. When the session ends, every open request
  * settles.
  */
-import type { Timer } from '#platform/runtime';
 import type { WebSocketEnd } from '#platform/websocket';
 import { Alarm, monotonicNow } from '../../clock.ts';
 import { AwaitedReplies } from './awaited-replies.ts';
@@ -71,7 +70,7 @@ export class RelaySession {
   #notice = '';
   #heardAt = monotonicNow();
   #hasAnswered = false;
-  #testDeadline: Timer | undefined;
+  readonly #testDeadline = new Alarm(() => this.close('stalled'));
   #end: SessionEnd | null = null;
 
   constructor(endpoint: RelayEndpoint, listener: SessionListener = {}) {
@@ -153,8 +152,8 @@ export class RelaySession {
 
   /** Ends an open session unless the relay says something soon. A browser can't ping, so this asks for an event that no relay has. */
   test(): void {
-    if (this.#end !== null || this.#testDeadline !== undefined) return;
-    this.#testDeadline = setTimeout(() => this.close('stalled'), TEST_MS);
+    if (this.#end !== null || this.#testDeadline.isSet) return;
+    this.#testDeadline.within(TEST_MS);
     void this.holds('0'.repeat(64), 'read-back');
   }
 
@@ -172,7 +171,7 @@ export class RelaySession {
     this.#end = cause;
     this.#socket.close();
     this.#idle.clear();
-    clearTimeout(this.#testDeadline);
+    this.#testDeadline.clear();
     this.#replies.close();
     this.#queue.close();
     this.#listener.ended?.(cause);
@@ -255,8 +254,7 @@ export class RelaySession {
   #handle(reply: Reply): void {
     this.#heardAt = monotonicNow();
     this.#replies.trackHeard();
-    clearTimeout(this.#testDeadline);
-    this.#testDeadline = undefined;
+    this.#testDeadline.clear();
     this.#hasAnswered ||= reply.kind !== 'auth' && reply.kind !== 'notice';
     switch (reply.kind) {
       case 'event':

@@ -1,5 +1,6 @@
 /** Parses a relay's messages (NIP-01, NIP-42). */
 import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
+import { parseJson } from '../../../../shared/parse-json.ts';
 import { isMailEvent, type NostrEvent } from './event.ts';
 
 const TEXT_CHARS_MAX = 512;
@@ -19,12 +20,7 @@ export type Reply =
 
 /** Null if malformed or unknown. An event's id and signature are not verified yet. */
 export function parseReply(text: string): Reply | null {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const parsed = parseJson(text);
   if (!Array.isArray(parsed)) return null;
   const [type, first, second, third] = parsed as unknown[];
   if (typeof first !== 'string' || first.length > TEXT_CHARS_MAX) return null;
