@@ -1,9 +1,9 @@
 /** The persistent state of the mailbox's state machine, and its view of the group. Neither holds the text of a message. */
+import * as v from 'valibot';
 import { DAY_MS } from '../durations.ts';
-import type { MessageId, PeerKey, Seq } from '../model.ts';
-import type { PushSection, SignedSubscription } from '../push/section.ts';
+import { MESSAGE_ID, PEER_KEY, type PeerKey, type Seq } from '../model.ts';
+import type { SignedSubscription } from '../push/section.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
-import type { Head } from './letter.ts';
 
 /** Relays keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
@@ -42,113 +42,143 @@ export interface GroupView {
   readonly addressOf: (relay: string) => string;
 }
 
+export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const hex = v.pipe(v.string(), v.regex(/^(?:[0-9a-f]{2})*$/));
+export const key = v.pipe(v.string(), v.regex(PEER_KEY));
+export const id = v.pipe(v.string(), v.regex(MESSAGE_ID));
+
+/** Fields with a default are missing in the files of older versions. */
+const zero = v.optional(count, 0);
+const counts = listOf(count);
+const strings = listOf(v.string());
+
+/** An array that is replaced, never changed. */
+function listOf<Item>(
+  item: v.GenericSchema<unknown, Item>,
+): v.GenericSchema<unknown, readonly Item[]> {
+  return v.array(item);
+}
+
 /**
  * What this peer knows about another device. A *letter time* is a letter's `sentAt`, from the hybrid logical clock
  * {@link MailState.clock}.
  */
-export interface Correspondent {
+export type Correspondent = v.InferOutput<typeof CORRESPONDENT>;
+export const CORRESPONDENT = v.object({
   /** The letter time of its newest receipt; 0 before the first. */
-  letterAt: number;
+  letterAt: count,
   /** The commit index that it has reported last; 0 if none. */
-  commit: Seq;
-  seen: Seq;
-  heads: readonly Head[];
+  commit: count,
+  seen: count,
+  heads: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
   /** The devices whose letters it fetches, by `recipientOf`. */
-  knows: readonly number[];
+  knows: v.optional(counts, []),
   /** When the device last reported a gap; 0 if never. */
-  refillAt: number;
+  refillAt: count,
   /** The device will not fetch letters up to this letter time any more, so records that it lacks from them need a repair. */
-  missedUpTo: number;
+  missedUpTo: zero,
   /** When this peer last saw activity of the device, on this peer's clock; 0 if never. */
-  heardAt: number;
+  heardAt: zero,
   /** The time of its newest join request, on its own clock. */
-  askedAt: number;
+  askedAt: zero,
   /**
    * The relays that have served that join request. The device's invite link may name other relays than this peer uses, so it is sure to
    * read only these.
    */
-  askedOn: readonly string[];
+  askedOn: v.optional(strings, []),
   /** The device has connected or posted a letter, so it needs no welcome. */
-  isIn: boolean;
+  isIn: v.boolean(),
   /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
-  push: Pick<PushSection, 'canRing' | 'held'> | null;
-}
+  push: v.nullish(v.object({ canRing: v.boolean(), held: counts }), null),
+});
 
 /**
  * The records that one relay stores for a set of devices. Letters of the same day with the same relay, sender and recipients are merged
  * into one deposit.
  */
-export interface Deposit {
+export type Deposit = v.InferOutput<typeof DEPOSIT>;
+const DEPOSIT = v.object({
   /** Null once no relay has the deposit. It then only shows that the records were once posted for these devices. */
-  relay: string | null;
+  relay: v.nullable(v.string()),
   /** The id and the time of its oldest event, which expires first. */
-  event: string;
-  createdAt: number;
+  event: v.string(),
+  createdAt: count,
   /** The letter time of its oldest letter. */
-  sentAt: number;
+  sentAt: count,
   /** The sender, by `recipientOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
-  readonly from: number | null;
-  readonly to: readonly number[];
-  readonly isWelcome: boolean;
+  from: v.nullable(count),
+  to: counts,
+  isWelcome: v.boolean(),
   /** The records, final or not, and the push subscriptions. */
-  ids: readonly MessageId[];
+  ids: strings,
   /** The entries that it makes final, as inclusive ranges. */
-  runs: readonly (readonly [Seq, Seq])[];
-}
+  runs: listOf(v.pipe(v.tuple([count, count]), v.readonly())),
+});
 
 /** How far one relay has been read. Author keys and tags are abbreviated to their first hex digits. */
-export interface Cursor {
+export type Cursor = Readonly<v.InferOutput<typeof CURSOR>>;
+const CURSOR = v.object({
   /** When the relay was last read for `keys`, on this peer's clock. */
-  readonly at: number;
-  readonly keys: readonly string[];
+  at: count,
+  keys: strings,
   /** When the join requests were last read from their beginning. */
-  readonly sweptAt: number;
+  sweptAt: zero,
   /** The time of each author's newest event there, on that author's clock. */
-  readonly newest: Readonly<Record<string, number>>;
-}
+  newest: v.optional(v.record(v.string(), v.number()), {}),
+});
 
 /** One of the user's records, in author order. */
-export interface OwnRecord {
-  readonly id: MessageId;
+export type OwnRecord = v.InferOutput<typeof OWN_RECORD>;
+const OWN_RECORD = v.object({
+  id,
   /** False for a record that the app writes for its own bookkeeping. */
-  readonly isContent: boolean;
-  seq: Seq | null;
+  isContent: v.boolean(),
+  seq: v.nullable(count),
   /** The devices that have acknowledged the record, as `recipientOf` numbers. */
-  deliveredTo: readonly number[];
-}
+  deliveredTo: counts,
+});
 
 /** What the `Ringer` remembers between runs. */
-export interface RingState {
+export type RingState = v.InferOutput<typeof RING_STATE>;
+const RING_STATE = v.object({
   /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
-  claimed: readonly number[];
+  claimed: counts,
   /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
-  since: number;
-}
+  since: count,
+});
 
-export interface MailState {
+const SUBSCRIPTION = v.object({
+  owner: key,
+  version: count,
+  content: v.string(),
+  signature: v.pipe(hex, v.length(128)),
+});
+
+export type MailState = v.InferOutput<typeof MAIL_STATE>;
+export const MAIL_STATE = v.object({
   /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
-  subscriptions: Record<PeerKey, SignedSubscription>;
-  readonly ring: RingState;
+  subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
+  ring: RING_STATE,
   /** Keyed by relay URL. */
-  cursors: Record<string, Cursor>;
-  readonly members: Record<PeerKey, Correspondent>;
-  deposits: Deposit[];
-  readonly own: OwnRecord[];
+  cursors: v.record(v.string(), CURSOR),
+  members: v.record(key, CORRESPONDENT),
+  deposits: v.optional(v.array(DEPOSIT), []),
+  own: v.array(OWN_RECORD),
   /**
    * A hybrid logical clock: the newest letter time that this peer has read or written. It gives a reply a later letter time than the
    * letter that caused it, however wrong the wall clocks are.
    */
-  clock: number;
+  clock: zero,
   /** The time of this device's newest stored event. */
-  stamp: number;
+  stamp: zero,
   /** When this peer last posted its receipt, on its own clock. */
-  postedAt: number;
+  postedAt: count,
   /** The letter time at which this device returned from an absence of more than {@link RETENTION_MS}; 0 once another device has answered. */
-  returnedAt: number;
-  receipt: 'none' | 'due' | 'refill';
+  returnedAt: zero,
+  receipt: v.picklist(['none', 'due', 'refill']),
   /** The daily budget for repairs: `bytes` were posted on `day`, which counts days since 1970. */
-  refill: { readonly day: number; readonly bytes: number };
-}
+  refill: v.object({ day: count, bytes: count }),
+});
 
 export function freshState(wall: number): MailState {
   return {

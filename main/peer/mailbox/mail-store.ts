@@ -8,19 +8,18 @@ import { runtime, type Timer } from '#platform/runtime';
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import {
+  CORRESPONDENT,
   type Correspondent,
+  count,
   type Deposit,
   freshState,
+  hex,
+  id,
+  key,
+  MAIL_STATE,
   type MailState,
 } from '../../../shared/mailbox/state.ts';
-import {
-  type InviteKey,
-  MESSAGE_ID,
-  type PeerError,
-  PEER_KEY,
-  type PeerKey,
-  type Seq,
-} from '../../../shared/model.ts';
+import { type InviteKey, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
@@ -31,79 +30,14 @@ const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
 const SAVE_MS = 1_000;
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const hex = v.pipe(v.string(), v.regex(/^(?:[0-9a-f]{2})*$/));
-const key = v.pipe(v.string(), v.regex(PEER_KEY));
-const id = v.pipe(v.string(), v.regex(MESSAGE_ID));
-
-/** Fields with a default are missing in the files of older versions. */
-const zero = v.optional(count, 0);
-const counts = v.array(count);
-
 const MEMBER = v.object({
-  letterAt: count,
-  commit: count,
-  seen: count,
-  refillAt: count,
-  heads: v.array(v.object({ author: key, first: v.nullable(id), last: id })),
-  knows: v.optional(counts, []),
-  missedUpTo: zero,
-  heardAt: zero,
-  askedAt: zero,
-  askedOn: v.optional(v.array(v.string()), []),
+  ...CORRESPONDENT.entries,
   isIn: v.optional(v.boolean()),
-  push: v.nullish(v.object({ canRing: v.boolean(), held: counts }), null),
   /** Older versions have this in place of `isIn`. */
   hasConnected: v.optional(v.boolean()),
 });
 
-const DEPOSIT = v.object({
-  relay: v.nullable(v.string()),
-  event: v.string(),
-  createdAt: count,
-  sentAt: count,
-  from: v.nullable(count),
-  to: counts,
-  isWelcome: v.boolean(),
-  ids: v.array(v.string()),
-  runs: v.array(v.tuple([count, count])),
-});
-
-const CURSOR = v.object({
-  at: count,
-  keys: v.array(v.string()),
-  sweptAt: zero,
-  newest: v.optional(v.record(v.string(), v.number()), {}),
-});
-
-const SUBSCRIPTION = v.object({
-  owner: key,
-  version: count,
-  content: v.string(),
-  signature: v.pipe(hex, v.length(128)),
-});
-
-/** See `MailState`. */
-const MACHINE = {
-  subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
-  ring: v.optional(v.object({ claimed: counts, since: count }), () => ({
-    claimed: [],
-    since: wallNow(),
-  })),
-  cursors: v.record(v.string(), CURSOR),
-  members: v.record(key, MEMBER),
-  deposits: v.optional(v.array(DEPOSIT), []),
-  own: v.array(
-    v.object({ id, isContent: v.boolean(), seq: v.nullable(count), deliveredTo: counts }),
-  ),
-  clock: zero,
-  stamp: zero,
-  postedAt: v.optional(count, wallNow),
-  returnedAt: zero,
-  receipt: v.picklist(['none', 'due', 'refill']),
-  refill: v.object({ day: count, bytes: count }),
-};
-
+/** Fields with a default are missing in the files of older versions. */
 const STATE = v.object({
   /** The user has opted this device out of the mailbox. */
   isOut: v.boolean(),
@@ -113,7 +47,10 @@ const STATE = v.object({
   chosenServers: v.optional(v.array(v.string()), []),
   /** Everything below is about the group with this id, and a fork resets all but subscriptions and uploads. */
   group: hex,
-  ...MACHINE,
+  ...MAIL_STATE.entries,
+  ring: v.optional(MAIL_STATE.entries.ring, () => ({ claimed: [], since: wallNow() })),
+  members: v.record(key, MEMBER),
+  postedAt: v.optional(count, wallNow),
   blobs: v.optional(BLOB_STATE, {}),
   /** Older versions have no deposits, but the ids and seqs that were posted, with a time. */
   posted: v.optional(v.array(v.tuple([v.union([id, count]), count])), []),
