@@ -1,18 +1,14 @@
 /** Multi-device sync: handles the other devices' notes in every shared group, and reconciles after each change. */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import { Alarm } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
-import type { GroupManager } from '../group-manager.ts';
-import type { SettingsStore } from '../settings-store.ts';
 import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import type { OfferedGroups } from './offered-groups.ts';
+import { addOffers, advanceOffers } from './offered-groups.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
-import type { DeviceStore } from './device-store.ts';
-import type { GroupOffers } from './group-offers.ts';
-import type { Membership, Memberships } from './memberships.ts';
+import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
+import type { DeviceDeps, Membership } from './memberships.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
-import type { StateNotes } from './state-notes.ts';
+import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
 
 /** Debounce of the reconciliation. */
 const RECONCILE_DEBOUNCE_MS = 200;
@@ -24,22 +20,9 @@ const HAND_OVER_MS = 500;
 /** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */
 const TASK_MAX_MS = 10_000;
 
-export interface DeviceSyncDeps {
-  readonly manager: Pick<GroupManager, 'changed' | 'get' | 'hasEnded' | 'leavePermanently'>;
-  readonly store: Pick<SettingsStore, 'flush'>;
-  readonly deviceStore: DeviceStore;
-  readonly memberships: Memberships;
-  readonly stateNotes: StateNotes;
-  readonly offers: GroupOffers;
-  readonly offered: OfferedGroups;
-  readonly retirement: Retirement;
-  /** Makes a group reachable for the phones that load the web app from this app's page server. */
-  readonly servePage: ((ref: GroupRef) => Promise<unknown>) | undefined;
-  readonly log: Logger;
-}
-
 export class DeviceSync {
-  readonly #deps: DeviceSyncDeps;
+  readonly #deps: DeviceDeps;
+  readonly #retirement: Retirement;
   readonly #notes: NoteBus<DeviceNote>;
   readonly #reconciler: Reconciler;
   readonly #served = new Set<GroupRef>();
@@ -48,9 +31,10 @@ export class DeviceSync {
   readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
-  constructor(deps: DeviceSyncDeps) {
+  constructor(deps: DeviceDeps, retirement: Retirement) {
     const { deviceStore, log, store } = deps;
     this.#deps = deps;
+    this.#retirement = retirement;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcile(),
       turnMs: TASK_MAX_MS,
@@ -86,9 +70,11 @@ export class DeviceSync {
 
   /** Sends the read marks and choices that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
-    const { deviceStore, memberships, stateNotes } = this.#deps;
+    const { deviceStore, memberships } = this.#deps;
     this.#readMarksDue.clear();
-    const sent = await Promise.all(memberships.all().map((one) => stateNotes.sendIfDue(one, true)));
+    const sent = await Promise.all(
+      memberships.all().map((one) => sendStateIfDue(this.#deps, one, true)),
+    );
     deviceStore.save();
     return sent.includes(true);
   }
@@ -100,35 +86,29 @@ export class DeviceSync {
   }
 
   async #reconcile(): Promise<void> {
-    const { offered, deviceStore, manager, memberships, offers, retirement, stateNotes } =
-      this.#deps;
+    const deps = this.#deps;
+    const { deviceStore, manager, memberships } = deps;
     if (manager.hasEnded) return;
     await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(memberships.all());
     await this.#followLeaving();
-    await retirement.enforce(memberships.allIncludingUnshared());
-    await offered.advance(memberships.all());
+    await this.#retirement.enforce(memberships.allIncludingUnshared());
+    await advanceOffers(deps, memberships.all());
     await this.#servePhones();
-    await offers.revokeUnneeded(memberships.all());
-    await offers.inviteMissing(memberships.all());
-    await Promise.all(
-      memberships.all().map((membership) => stateNotes.sendIfDue(membership, false)),
-    );
-    const unsent = memberships
-      .all()
-      .filter((membership) => stateNotes.hasUnsentReadMarks(membership));
+    await revokeUnneededInvites(deps, memberships.all());
+    await inviteMissingDevices(deps, memberships.all());
+    await Promise.all(memberships.all().map((one) => sendStateIfDue(deps, one, false)));
+    const unsent = memberships.all().filter((one) => hasUnsentReadMarks(deps, one));
     if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
-    await retirement.handOver(memberships.all());
+    await this.#retirement.handOver(memberships.all());
     const isAnyConnected = memberships.all().some(({ group }) => group.hasConnectedPeer);
     if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
   }
 
-  #onNote(
-    ref: GroupRef,
-    { author: key, content: note, seq }: ParsedNote<DeviceNote>,
-  ): 'done' | 'later' {
-    const { offered, deviceStore, manager, memberships, stateNotes } = this.#deps;
+  #onNote(ref: GroupRef, parsed: ParsedNote<DeviceNote>): 'done' | 'later' {
+    const { author: key, content: note } = parsed;
+    const { deviceStore, manager, memberships } = this.#deps;
     const membership = memberships.get(ref);
     if (membership === null) return 'later';
     const { own, status } = membership;
@@ -137,12 +117,15 @@ export class DeviceSync {
     if (author === undefined)
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
     if (memberships.trust().retired.has(author.device)) return 'done';
-    if (note.kind === 'state') stateNotes.identify(membership, key, note);
+    if (note.kind === 'state') trackClaim(membership, key, note);
     // In an untrusted group, notes from a key are applied only once the key is proven to belong to a device known from elsewhere.
     if (!memberships.trust().trusts(key)) return 'later';
-    if (note.kind === 'state') stateNotes.apply(membership, key, note, seq);
+    if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
     else if (note.kind === 'groups')
-      offered.add(note.groups.map((offer) => withProvenance(author.device, offer)));
+      addOffers(
+        this.#deps,
+        note.groups.map((offer) => withProvenance(author.device, offer)),
+      );
     else if (note.kind === 'left')
       deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
     deviceStore.save();
@@ -152,16 +135,15 @@ export class DeviceSync {
 
   /** Retires the keys of departed devices. Their last notes are read first, since a retired device's notes are ignored. */
   async #retireAbandoned(all: readonly Membership[]): Promise<void> {
-    const { deviceStore, retirement } = this.#deps;
     for (const membership of all) {
-      const { status } = membership;
+      const { peer, status } = membership;
       const keys = abandonedKeysIn(membership, all);
       if (keys.length === 0 || status.progress !== null || this.#abandoned.has(keys.join()))
         continue;
       this.#abandoned.add(keys.join());
       await this.#notes.catchUp(membership);
-      if (!deviceStore.state.leaving.includes(status.key))
-        await retirement.retireAbandoned(membership, keys);
+      if (this.#deps.deviceStore.state.leaving.includes(status.key)) continue;
+      for (const device of keys) await peer.devices.retire({ device });
     }
   }
 
@@ -174,6 +156,7 @@ export class DeviceSync {
     }
   }
 
+  /** Makes the groups reachable for the phones that load the web app from this app's page server. */
   async #servePhones(): Promise<void> {
     const { deviceStore, memberships, servePage } = this.#deps;
     const phones = Object.values(deviceStore.state.devices).filter(

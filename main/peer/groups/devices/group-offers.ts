@@ -15,106 +15,100 @@ import {
   type GroupOffer,
   notesWithOffers,
 } from './device-note.ts';
-import type { DeviceStore } from './device-store.ts';
 import {
+  type DeviceDeps,
   hasLeftAllGroups,
-  type Membership,
-  type Memberships,
   joinObstacleFor,
+  type Membership,
 } from './memberships.ts';
-import type { StateNotes } from './state-notes.ts';
+import { marksAndChoicesIn, ownClaimIn } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
 const CARRIERS = 2;
 
-export interface GroupOffersDeps {
-  readonly deviceStore: DeviceStore;
-  readonly memberships: Memberships;
-  readonly stateNotes: Pick<StateNotes, 'claim' | 'current'>;
+/**
+ * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
+ * for weeks.
+ */
+export async function makeOffers(
+  deps: DeviceDeps,
+  device: DeviceProfile,
+  groups: readonly Membership[],
+): Promise<readonly GroupOffer[]> {
+  const offers = await Promise.all(
+    groups
+      .filter((membership) => joinObstacleFor(device, membership) === null)
+      .map(async (membership): Promise<GroupOffer[]> => {
+        const { peer, stored, state, status } = membership;
+        const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
+        if (!made.ok) return [];
+        state.issued[made.value.key] = device.id;
+        const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
+        const [{ group, name }, { offeredBy }] = [stored, state];
+        const current = marksAndChoicesIn(deps, membership);
+        return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
+      }),
+  );
+  return offers.flat();
 }
 
-export class GroupOffers {
-  readonly #deps: GroupOffersDeps;
-
-  constructor(deps: GroupOffersDeps) {
-    this.#deps = deps;
-  }
-
-  /**
-   * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
-   * for weeks.
-   */
-  async make(device: DeviceProfile, groups: readonly Membership[]): Promise<readonly GroupOffer[]> {
-    const offers = await Promise.all(
-      groups
-        .filter((membership) => joinObstacleFor(device, membership) === null)
-        .map(async (membership): Promise<GroupOffer[]> => {
-          const { peer, stored, state, status } = membership;
-          const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
-          if (!made.ok) return [];
-          state.issued[made.value.key] = device.id;
-          const keys = { ...state.keys, [status.key]: this.#deps.stateNotes.claim(membership) };
-          const [{ group, name }, { offeredBy }] = [stored, state];
-          const current = this.#deps.stateNotes.current(membership);
-          return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
-        }),
+/**
+ * In each group, the user's oldest device invites those of the user's devices that have never been members. The invites are recorded
+ * as issued only after the notes are written, so a crash in between only repeats the offer.
+ */
+export async function inviteMissingDevices(
+  deps: DeviceDeps,
+  all: readonly Membership[],
+): Promise<void> {
+  const { deviceStore, memberships } = deps;
+  const { devices, isMoving, self } = deviceStore.state;
+  const { trusts, retired } = memberships.trust(all);
+  if (retired.has(self.id)) return;
+  for (const device of Object.values(devices)) {
+    const carriers = carriersTo(device.id, all);
+    if (!trusts(device.id) || carriers.length === 0) continue;
+    const missing = all.filter(
+      (membership) =>
+        (isMoving || isInviter(membership, device.id)) &&
+        !membership.own.some((member) => member.device === device.id) &&
+        !invitedDevicesIn(membership, wallNow()).includes(device.id),
     );
-    return offers.flat();
+    const offers = await makeOffers(deps, device, missing);
+    if (offers.length === 0) continue;
+    for (const note of notesWithOffers(offers)) await send(note, device.id, carriers);
+    deviceStore.save();
   }
+}
 
-  /**
-   * In each group, the user's oldest device invites those of the user's devices that have never been members. The invites are recorded
-   * as issued only after the notes are written, so a crash in between only repeats the offer.
-   */
-  async inviteMissing(all: readonly Membership[]): Promise<void> {
-    const { deviceStore, memberships } = this.#deps;
-    const { devices, isMoving, self } = deviceStore.state;
-    const { trusts, retired } = memberships.trust(all);
-    if (retired.has(self.id)) return;
-    for (const device of Object.values(devices)) {
-      const carriers = carriersTo(device.id, all);
-      if (!trusts(device.id) || carriers.length === 0) continue;
-      const missing = all.filter(
-        (membership) =>
-          (isMoving || isInviter(membership, device.id)) &&
-          !membership.own.some((member) => member.device === device.id) &&
-          !invitedDevicesIn(membership, wallNow()).includes(device.id),
-      );
-      const offers = await this.make(device, missing);
-      if (offers.length === 0) continue;
-      for (const note of notesWithOffers(offers)) await send(note, device.id, carriers);
-      deviceStore.save();
-    }
+/** Revokes the invites that their device no longer needs or may no longer use. */
+export async function revokeUnneededInvites(
+  deps: DeviceDeps,
+  all: readonly Membership[],
+): Promise<void> {
+  const { trusts } = deps.memberships.trust(all);
+  for (const membership of all) {
+    const isIn = (id: DeviceId, invite: string): boolean =>
+      membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
+    await revokeIssued(
+      membership,
+      (id, invite) => !trusts(id) || isIn(id, invite) || hasLeftAllGroups(id, all),
+    );
   }
+}
 
-  /** Revokes the invites that their device no longer needs or may no longer use. */
-  async revokeUnneeded(all: readonly Membership[]): Promise<void> {
-    const { trusts } = this.#deps.memberships.trust(all);
-    for (const membership of all) {
-      const isIn = (id: DeviceId, invite: string): boolean =>
-        membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
-      await revokeIssued(
-        membership,
-        (id, invite) => !trusts(id) || isIn(id, invite) || hasLeftAllGroups(id, all),
-      );
-    }
-  }
-
-  /**
-   * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
-   * the user again.
-   */
-  async announceLeaving(ref: GroupRef): Promise<void> {
-    const { memberships } = this.#deps;
-    const left = memberships.get(ref);
-    if (left === null) return;
-    await revokeIssued(left, () => true);
-    if (personCountOf(left) <= 1) return;
-    const others = memberships.all().filter((membership) => membership.ref !== ref);
-    for (const { device, key } of left.siblings) {
-      const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
-      await send(note, device, [left, ...carriersTo(device, others)]);
-    }
+/**
+ * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
+ * the user again.
+ */
+export async function announceLeaving({ memberships }: DeviceDeps, ref: GroupRef): Promise<void> {
+  const left = memberships.get(ref);
+  if (left === null) return;
+  await revokeIssued(left, () => true);
+  if (personCountOf(left) <= 1) return;
+  const others = memberships.all().filter((membership) => membership.ref !== ref);
+  for (const { device, key } of left.siblings) {
+    const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
+    await send(note, device, [left, ...carriersTo(device, others)]);
   }
 }
 

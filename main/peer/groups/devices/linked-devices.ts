@@ -8,55 +8,45 @@ import { wallNow } from '../../clock.ts';
 import type { GroupSession } from '../group-session.ts';
 import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
-import { OfferedGroups } from './offered-groups.ts';
+import { addOffersAllowingReuse } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
-import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
+import type { DeviceOptions } from './device-options.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
-import { GroupOffers } from './group-offers.ts';
+import { announceLeaving } from './group-offers.ts';
 import { Linking, newSelf } from './linking.ts';
-import { type Membership, Memberships, joinObstacleFor } from './memberships.ts';
+import { type DeviceDeps, joinObstacleFor, type Membership, Memberships } from './memberships.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
-import { StateNotes } from './state-notes.ts';
 
 export class LinkedDevices {
   readonly linking: Linking;
-  readonly #options: DeviceOptions;
+  readonly #deps: DeviceDeps;
   readonly #store: DeviceStore;
-  readonly #memberships: Memberships;
-  readonly #offers: GroupOffers;
-  readonly #offered: OfferedGroups;
   readonly #retirement: Retirement;
   readonly #sync: DeviceSync;
   readonly #pairing: Pairing;
 
   constructor(options: DeviceOptions) {
-    const { defaultName, host = ALL_INTERFACES, log, servePage, store } = options;
-    this.#options = options;
-    const deviceStore = new DeviceStore(store, newSelf(options, defaultName), log);
-    const memberships = new Memberships({ ...options, deviceStore });
-    const stateNotes = new StateNotes({ store, deviceStore });
-    const base = { ...options, host, deviceStore, memberships, stateNotes };
-    this.#offers = new GroupOffers(base);
-    this.#offered = new OfferedGroups(base);
-    this.#retirement = new Retirement(base);
-    const parts = { offers: this.#offers, offered: this.#offered, retirement: this.#retirement };
-    this.#sync = new DeviceSync({ ...base, ...parts, servePage });
-    this.#pairing = new Pairing({ ...base, folder: store.folderOf(PAIRING_REF) });
-    this.linking = new Linking({ ...base, ...parts, sync: this.#sync, pairing: this.#pairing });
-    [this.#store, this.#memberships] = [deviceStore, memberships];
+    const { defaultName, host = ALL_INTERFACES, log, store } = options;
+    this.#store = new DeviceStore(store, newSelf(options, defaultName), log);
+    const base = { ...options, host, deviceStore: this.#store };
+    this.#deps = { ...base, memberships: new Memberships(base) };
+    this.#retirement = new Retirement(this.#deps);
+    this.#sync = new DeviceSync(this.#deps, this.#retirement);
+    this.#pairing = new Pairing(this.#deps);
+    this.linking = new Linking({ ...this.#deps, sync: this.#sync, pairing: this.#pairing });
     // Removes a pairing that a crash has left.
     void this.#pairing.close();
   }
 
   view(): Omit<DevicesView, 'routes'> {
-    const { manager } = this.#options;
+    const { manager, memberships } = this.#deps;
     const { state } = this.#store;
-    const everywhere = this.#memberships.allIncludingUnshared();
-    const all = everywhere.filter(({ ref }) => this.#memberships.isShared(ref));
-    const { retired } = this.#memberships.trust(all);
+    const everywhere = memberships.allIncludingUnshared();
+    const all = everywhere.filter(({ ref }) => memberships.isShared(ref));
+    const { retired } = memberships.trust(all);
     const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
@@ -79,7 +69,7 @@ export class LinkedDevices {
   }
 
   isUntrusted(ref: GroupRef): boolean {
-    return !this.offeredBy(ref).every(this.#memberships.trust().trusts);
+    return !this.offeredBy(ref).every(this.#deps.memberships.trust().trusts);
   }
 
   offeredBy(ref: GroupRef): readonly DeviceId[] {
@@ -91,13 +81,13 @@ export class LinkedDevices {
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
-    this.#offered.addAllowingReuse(offers);
+    addOffersAllowingReuse(this.#deps, offers);
     this.#sync.scheduleReconcile(0);
     return this.#store.save();
   }
 
   renewId(): void {
-    Object.assign(this.#store.state, newSelf(this.#options, this.#options.defaultName));
+    Object.assign(this.#store.state, newSelf(this.#deps, this.#deps.defaultName));
     this.#commit();
   }
 
@@ -127,7 +117,7 @@ export class LinkedDevices {
   }
 
   announceLeaving(ref: GroupRef): Promise<void> {
-    return this.#sync.run(() => this.#offers.announceLeaving(ref));
+    return this.#sync.run(() => announceLeaving(this.#deps, ref));
   }
 
   sendReadMarks(): Promise<boolean> {
@@ -141,8 +131,8 @@ export class LinkedDevices {
     state.withheld = state.withheld.filter((each) => each !== ref);
     const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
-    if (state.isMoving && !this.#options.manager.list().some(isKept))
-      this.#store.replace(freshDeviceState(newSelf(this.#options, state.self.name)));
+    if (state.isMoving && !this.#deps.manager.list().some(isKept))
+      this.#store.replace(freshDeviceState(newSelf(this.#deps, state.self.name)));
     this.#commit();
   }
 
@@ -154,7 +144,7 @@ export class LinkedDevices {
 
   #commit(): void {
     this.#store.save();
-    this.#options.manager.changed();
+    this.#deps.manager.changed();
   }
 
   /** The groups that one of `targets` is not in and can't join, and those that have failed to open here. */
@@ -169,7 +159,7 @@ export class LinkedDevices {
         .flatMap((device) => joinObstacleFor(device, membership) ?? [])
         .slice(0, 1),
     );
-    const closed = this.#options.manager
+    const closed = this.#deps.manager
       .list()
       .filter(({ hasMembershipEnded, phase }) => phase.kind === 'ended' && !hasMembershipEnded)
       .map((group) => ({ name: group.card().name, why: 'not-open' }) as const);

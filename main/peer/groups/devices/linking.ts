@@ -8,7 +8,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import { notReady } from '../error-text.ts';
-import type { OfferedGroups } from './offered-groups.ts';
+import { addOffers } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
 import {
@@ -18,19 +18,15 @@ import {
   vouchedSchema,
 } from './device-note.ts';
 import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
-import { type DeviceStore, freshDeviceState, type LocalDevice } from './device-store.ts';
+import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
-import type { GroupOffers } from './group-offers.ts';
+import { makeOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
 import { hasEnded, LinkRequest, readLinksOfDevice } from './link-request.ts';
-import { type Membership, type Memberships, joinObstacleFor } from './memberships.ts';
+import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
 
-export interface LinkingDeps extends DeviceOptions {
-  readonly deviceStore: DeviceStore;
-  readonly memberships: Memberships;
-  readonly offers: Pick<GroupOffers, 'make'>;
-  readonly offered: Pick<OfferedGroups, 'add'>;
+export interface LinkingDeps extends DeviceDeps {
   readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
   readonly pairing: Pairing;
 }
@@ -210,14 +206,14 @@ export class Linking {
 
   /** The device is persisted before its invites are sent, so that it can be retired whatever happens next. */
   #grant(device: DeviceProfile, route: LinkRoute): ReturnType<LinkOfferDeps['grant']> {
-    const { deviceStore, memberships, offers, sync } = this.#deps;
+    const { deviceStore, memberships, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;
       const { trusts } = memberships.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
       devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
-      const made = await offers.make(device, memberships.all());
+      const made = await makeOffers(this.#deps, device, memberships.all());
       deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];
@@ -230,13 +226,13 @@ export class Linking {
     devices: readonly VouchedProfile[],
     offers: readonly GroupOffer[],
   ): boolean {
-    const { offered, deviceStore, sync } = this.#deps;
+    const { deviceStore, sync } = this.#deps;
     const before = deviceStore.replace({
       ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
       devices: Object.fromEntries(devices.map((one) => [one.id, one])),
       withheld: this.#presentGroups(),
     });
-    offered.add(offers);
+    addOffers(this.#deps, offers);
     if (!deviceStore.save()) {
       deviceStore.replace(before);
       return false;

@@ -10,11 +10,10 @@ import {
   type PeerStatus,
 } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
-import type { GroupManager } from '../group-manager.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import type { SettingsStore } from '../settings-store.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
+import type { DeviceOptions } from './device-options.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
@@ -34,16 +33,17 @@ export interface Membership extends OpenGroupSnapshot {
   readonly siblings: readonly OwnMember[];
 }
 
-export interface MembershipsDeps {
-  readonly manager: Pick<GroupManager, 'get' | 'list'>;
-  readonly store: Pick<SettingsStore, 'group'>;
+/** What every part of the multi-device code works with. */
+export interface DeviceDeps extends DeviceOptions {
+  readonly host: string;
   readonly deviceStore: DeviceStore;
+  readonly memberships: Memberships;
 }
 
 export class Memberships {
-  readonly #deps: MembershipsDeps;
+  readonly #deps: Omit<DeviceDeps, 'memberships'>;
 
-  constructor(deps: MembershipsDeps) {
+  constructor(deps: Omit<DeviceDeps, 'memberships'>) {
     this.#deps = deps;
   }
 

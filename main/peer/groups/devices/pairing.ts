@@ -7,13 +7,14 @@ import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts'
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
-import type { Logger } from '../../logger.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../replica-host/membership/ids.ts';
 import { removeFolder } from '../group-folders.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
+import { PAIRING_REF } from './device-options.ts';
+import type { DeviceDeps } from './memberships.ts';
 
 /** How long a pairing link is valid. */
 export const PAIRING_MS = 10 * 60_000;
@@ -23,13 +24,6 @@ const NO_INVITES: InviteStore = {
   put: () => Promise.resolve(ok(null)),
   newest: () => Promise.resolve([]),
 };
-
-export interface PairingDeps {
-  readonly openPeerHandle: PeerOpener<PeerHandle>;
-  readonly folder: string;
-  readonly host: string;
-  readonly log: Logger;
-}
 
 export interface PairingOptions {
   /** The invite to join with; null founds the pairing group. */
@@ -41,12 +35,12 @@ export interface PairingOptions {
 
 /** One pairing at a time: opening ends the one before, whose callbacks stop at once. */
 export class Pairing {
-  readonly #deps: PairingDeps;
+  readonly #deps: DeviceDeps;
   #current: PairingOptions | null = null;
   #peer: PeerHandle | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(deps: PairingDeps) {
+  constructor(deps: DeviceDeps) {
     this.#deps = deps;
   }
 
@@ -73,17 +67,17 @@ export class Pairing {
       const peer = this.#peer;
       this.#peer = null;
       await peer?.leave();
-      await removeFolder(this.#deps.folder, this.#deps.log);
+      await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.log);
     }));
   }
 
   async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
-    const { folder: data, host, log, openPeerHandle } = this.#deps;
+    const { host, log, openPeerHandle, store } = this.#deps;
     const { anywhere, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openPeerHandle(
       {
-        data,
+        data: store.folderOf(PAIRING_REF),
         id,
         host,
         port: 0,

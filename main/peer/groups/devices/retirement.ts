@@ -8,31 +8,22 @@ import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { viewQuorum } from '../../../../shared/quorum-view.ts';
 import { wallNow } from '../../clock.ts';
-import type { GroupManager } from '../group-manager.ts';
 import { unreplicatedMessagesOf } from '../unreplicated.ts';
-import type { DeviceStore } from './device-store.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
-import { hasLeftAllGroups, type Membership, type Memberships } from './memberships.ts';
-import type { StateNotes } from './state-notes.ts';
+import { type DeviceDeps, hasLeftAllGroups, type Membership } from './memberships.ts';
+import { sendStateIfDue } from './state-notes.ts';
 
 /** An honest read mark is at most this many entries ahead of the local log. */
 const MARK_AHEAD_MAX = 1_000;
 
-export interface RetirementDeps {
-  readonly manager: Pick<GroupManager, 'hasEnded' | 'leavePermanently'>;
-  readonly deviceStore: DeviceStore;
-  readonly memberships: Memberships;
-  readonly stateNotes: Pick<StateNotes, 'sendIfDue'>;
-}
-
 export class Retirement {
-  readonly #deps: RetirementDeps;
+  readonly #deps: DeviceDeps;
   /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
   readonly #done = new Set<string>();
   /** For each group, the commit index that another device must reach before this one leaves. */
   readonly #targets = new Map<GroupRef, Seq>();
 
-  constructor(deps: RetirementDeps) {
+  constructor(deps: DeviceDeps) {
     this.#deps = deps;
   }
 
@@ -84,11 +75,6 @@ export class Retirement {
     return due.every(({ key }) => this.#done.has(key));
   }
 
-  /** Retires the keys that {@link abandonedKeysIn} has found. */
-  async retireAbandoned({ peer }: Membership, keys: readonly PeerKey[]): Promise<void> {
-    for (const device of keys) await peer.devices.retire({ device });
-  }
-
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
   async handOver(all: readonly Membership[]): Promise<void> {
     for (const membership of all) {
@@ -96,7 +82,7 @@ export class Retirement {
       const { commit, peers } = peer.status();
       if (!this.#targets.has(ref)) {
         this.#targets.set(ref, commit);
-        await this.#deps.stateNotes.sendIfDue(membership, true);
+        await sendStateIfDue(this.#deps, membership, true);
       }
       const storedTo = (key: string): Seq =>
         peers.find((each) => each.key === key && each.connected)?.commit ??
