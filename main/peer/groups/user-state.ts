@@ -87,13 +87,11 @@ export class UserState implements GroupListener {
    */
   async announceAndLeave(group: GroupSession): Promise<void> {
     const isDirect = group.status?.direct !== undefined;
-    const notes = [
-      this.devices.announceLeaving(group.ref),
-      ...(isDirect
-        ? [this.#direct.tryLoad(this.#log).then((direct) => direct?.announceLeaving(group))]
-        : []),
-    ];
-    await withTimeout(Promise.all(notes), LEAVING_MS);
+    const toDevices = this.devices.linked?.announceLeaving(group.ref);
+    const toPartner = isDirect
+      ? this.#direct.tryLoad(this.#log).then((direct) => direct?.announceLeaving(group))
+      : undefined;
+    await withTimeout(Promise.all([toDevices, toPartner]), LEAVING_MS);
     if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);
   }
 
@@ -145,17 +143,17 @@ export class UserState implements GroupListener {
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
     void this.#manager.drop(group);
-    this.devices.onOpenFailed(link, failure.error);
+    this.devices.linked?.linking.onOpenFailed(link, failure.error);
     void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onOpenFailed(link));
   }
 
   onRemoved(ref: GroupRef): void {
-    this.devices.onRemoved(ref);
+    this.devices.linked?.forget(ref);
     for (const { loaded } of [this.#direct, this.#recovery]) loaded?.reconcile();
   }
 
   beforeShutdown(): Promise<void> | undefined {
-    return this.devices.close();
+    return this.devices.linked?.close();
   }
 }
 

@@ -22,10 +22,10 @@ import { Retirement } from './retirement.ts';
 
 export class LinkedDevices {
   readonly linking: Linking;
+  readonly sync: DeviceSync;
   readonly #deps: DeviceDeps;
   readonly #store: DeviceStore;
   readonly #retirement: Retirement;
-  readonly #sync: DeviceSync;
   readonly #pairing: Pairing;
 
   constructor(options: DeviceOptions) {
@@ -34,9 +34,9 @@ export class LinkedDevices {
     const base = { ...options, host, deviceStore: this.#store };
     this.#deps = { ...base, memberships: new Memberships(base) };
     this.#retirement = new Retirement(this.#deps);
-    this.#sync = new DeviceSync(this.#deps, this.#retirement);
+    this.sync = new DeviceSync(this.#deps, this.#retirement);
     this.#pairing = new Pairing(this.#deps);
-    this.linking = new Linking({ ...this.#deps, sync: this.#sync, pairing: this.#pairing });
+    this.linking = new Linking({ ...this.#deps, sync: this.sync, pairing: this.#pairing });
     // Removes a pairing that a crash has left.
     void this.#pairing.close();
   }
@@ -72,20 +72,18 @@ export class LinkedDevices {
     return !this.offeredBy(ref).every(this.#deps.memberships.trust().trusts);
   }
 
+  /** See `GroupOffer.offeredBy`. */
   offeredBy(ref: GroupRef): readonly DeviceId[] {
     return this.#store.state.groups[ref]?.offeredBy ?? [];
   }
 
-  scheduleReconcile(): void {
-    this.#sync.scheduleReconcile();
-  }
-
   joinGroups(offers: readonly GroupOffer[]): boolean {
     addOffersAllowingReuse(this.#deps, offers);
-    this.#sync.scheduleReconcile(0);
+    this.sync.scheduleReconcile(0);
     return this.#store.save();
   }
 
+  /** Gives this device a new id, because its data are a copy of another device's. */
   renewId(): void {
     Object.assign(this.#store.state, newSelf(this.#deps, this.#deps.defaultName));
     this.#commit();
@@ -104,7 +102,7 @@ export class LinkedDevices {
   }
 
   async retire(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
-    const refused = await this.#sync.run(() => this.#retirement.retire(ids));
+    const refused = await this.sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
@@ -116,12 +114,9 @@ export class LinkedDevices {
     this.#commit();
   }
 
+  /** Call before the user leaves a group permanently, so that their other devices leave it too. */
   announceLeaving(ref: GroupRef): Promise<void> {
-    return this.#sync.run(() => announceLeaving(this.#deps, ref));
-  }
-
-  sendReadMarks(): Promise<boolean> {
-    return this.#sync.sendReadMarks();
+    return this.sync.run(() => announceLeaving(this.#deps, ref));
   }
 
   /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
@@ -137,8 +132,8 @@ export class LinkedDevices {
   }
 
   async close(): Promise<void> {
-    this.#sync.close();
-    await Promise.all([this.#sync.sendReadMarks(), this.linking.close()]);
+    this.sync.close();
+    await Promise.all([this.sync.sendReadMarks(), this.linking.close()]);
     await this.#pairing.close();
   }
 

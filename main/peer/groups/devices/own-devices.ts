@@ -4,12 +4,7 @@
  */
 import { files } from '#platform/files';
 import type { FormError, GroupRef } from '../../../../shared/ipc/contract.ts';
-import type {
-  DeviceId,
-  DeviceLinks,
-  DevicesView,
-  LinkRoute,
-} from '../../../../shared/ipc/devices.ts';
+import type { DeviceLinks, DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
 import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
@@ -45,12 +40,13 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#load();
   }
 
-  get #linked(): LinkedDevices | null {
+  /** Null until the multi-device code is loaded. */
+  get linked(): LinkedDevices | null {
     return this.#service.loaded;
   }
 
   async #load(): Promise<LinkedDevices> {
-    const isNew = this.#linked === null;
+    const isNew = this.linked === null;
     const linked = await this.#service.load();
     if (isNew) this.#options.manager.changed();
     return linked;
@@ -58,7 +54,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
 
   view(): DevicesView {
     const routes = this.#routes();
-    if (this.#linked !== null) return { ...this.#linked.view(), routes };
+    if (this.linked !== null) return { ...this.linked.view(), routes };
     const { defaultName: name, kind } = this.#options;
     const self = {
       id: '',
@@ -84,22 +80,12 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Whether the thief of a device may have fabricated this group. See trust.ts. */
   isUntrusted(ref: GroupRef): boolean {
-    return this.#linked?.isUntrusted(ref) ?? false;
-  }
-
-  /** See `GroupOffer.offeredBy`. */
-  offeredBy(ref: GroupRef): readonly DeviceId[] {
-    return this.#linked?.offeredBy(ref) ?? [];
+    return this.linked?.isUntrusted(ref) ?? false;
   }
 
   /** See `Linking.withholdGroups`. */
   async withholdGroups(): Promise<boolean> {
     return (await this.#load()).linking.withholdGroups();
-  }
-
-  /** Gives this device a new id, because its data are a copy of another device's. */
-  renewId(): void {
-    this.#linked?.renewId();
   }
 
   async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
@@ -113,7 +99,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
-    await this.#linked?.linking.confirm(number);
+    await this.linked?.linking.confirm(number);
     return null;
   }
 
@@ -122,17 +108,17 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
-    await this.#linked?.linking.accept(this.#nameFrom(name));
+    await this.linked?.linking.accept(this.#nameFrom(name));
     return null;
   }
 
   async endDeviceLink(): Promise<null> {
-    await this.#linked?.linking.end();
+    await this.linked?.linking.end();
     return null;
   }
 
   shareGroups(): null {
-    this.#linked?.shareGroups();
+    this.linked?.shareGroups();
     return null;
   }
 
@@ -150,14 +136,9 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  /** Call before the user leaves a group permanently, so that their other devices leave it too. */
-  async announceLeaving(ref: GroupRef): Promise<void> {
-    await this.#linked?.announceLeaving(ref);
-  }
-
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
   async sendReadMarks(): Promise<boolean> {
-    return (await this.#linked?.sendReadMarks()) ?? false;
+    return (await this.linked?.sync.sendReadMarks()) ?? false;
   }
 
   /** Wraps `peers`, so that the read marks are sent before they are suspended. */
@@ -166,7 +147,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     return {
       suspend: async () => {
         isAsleep = true;
-        if (this.#linked !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
+        if (this.linked !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
         if (isAsleep) await peers.suspend();
       },
       resume: async () => {
@@ -185,23 +166,10 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     if (await this.sendReadMarks()) this.#sentAt = wallNow();
   }
 
-  close(): Promise<void> | undefined {
-    return this.#linked?.close();
-  }
-
   scheduleReconcile(): void {
     const hasSibling = ({ readMarkSync }: GroupSession): boolean => readMarkSync.hasOtherDevice;
-    if (this.#linked !== null) this.#linked.scheduleReconcile();
+    if (this.linked !== null) this.linked.sync.scheduleReconcile();
     else if (this.#options.manager.list().some(hasSibling)) void this.#load();
-  }
-
-  /** A group has refused the join with this device link. */
-  onOpenFailed(link: string, error: FormError): void {
-    this.#linked?.linking.onOpenFailed(link, error);
-  }
-
-  onRemoved(ref: GroupRef): void {
-    this.#linked?.forget(ref);
   }
 
   /**

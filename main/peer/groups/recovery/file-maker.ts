@@ -20,7 +20,7 @@ import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 /** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;
 
-type Devices = Pick<OwnDevices, 'offeredBy'>;
+type Devices = Pick<OwnDevices, 'linked'>;
 
 export class FileMaker {
   readonly #store: RecoveryStore;
@@ -111,6 +111,9 @@ async function inviteTo(
     groupTitleOf(status) || group.card().name,
     ownMemberOf(status)?.name ?? '',
   ];
-  const [{ key, link }, offeredBy] = [made.value, [...devices.offeredBy(group.ref)]];
+  const [{ key, link }, offeredBy] = [
+    made.value,
+    [...(devices.linked?.offeredBy(group.ref) ?? [])],
+  ];
   return { invite: key, entry: { group: id, title, name, link, offeredBy } };
 }

@@ -27,7 +27,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<OwnDevices, 'joinGroups' | 'offeredBy' | 'renewId' | 'withholdGroups'>;
+  readonly devices: Pick<OwnDevices, 'joinGroups' | 'linked' | 'withholdGroups'>;
   readonly log: Logger;
 }
 
@@ -163,7 +163,7 @@ export class RecoveryService {
       ).rekeyCopy(group, this.#deps.settings);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
-      if (this.#store.data.isCopy !== true) this.#deps.devices.renewId();
+      if (this.#store.data.isCopy !== true) this.#deps.devices.linked?.renewId();
       this.#store.data.isCopy = true;
       // If that fails, the group's card says why.
       await group.opener.reopen();
