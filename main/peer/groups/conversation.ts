@@ -126,7 +126,7 @@ export class Conversation {
    */
   async begin(pending: readonly PendingMessage[]): Promise<void> {
     const { commit } = this.#options;
-    this.unread.begin(pending);
+    this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
     this.#ordered = null;
     this.#view.commitTo(commit);

@@ -110,14 +110,8 @@ export class Notifier {
       return;
     }
     const isInUse = this.#lastReadWhere === null ? isFocused() : this.#lastReadWhere === 'here';
-    if (incoming.hasOtherDeviceOnline === true && !isInUse) {
-      this.#hold(incoming);
-      return;
-    }
-    const queued = this.#throttled.get(incoming.group);
-    if (queued === undefined)
-      this.#showAndThrottle(incoming.group, new Map([[incoming.message, incoming]]));
-    else queued.set(incoming.message, incoming);
+    if (incoming.hasOtherDeviceOnline === true && !isInUse) this.#hold(incoming);
+    else this.#showOrQueue(incoming.group, new Map([[incoming.message, incoming]]));
   }
 
   /**
@@ -201,19 +195,22 @@ export class Notifier {
     this.#timeouts.after(HOLD_MS, () => {
       if (this.#held.get(group) !== held) return;
       this.#held.delete(group);
-      const queued = this.#throttled.get(group);
-      if (queued === undefined) this.#showAndThrottle(group, held);
-      else for (const [id, each] of held) queued.set(id, each);
+      this.#showOrQueue(group, held);
     });
   }
 
-  #showAndThrottle(group: GroupRef, batch: Batch): void {
+  #showOrQueue(group: GroupRef, batch: Batch): void {
+    const waiting = this.#throttled.get(group);
+    if (waiting !== undefined) {
+      for (const [id, incoming] of batch) waiting.set(id, incoming);
+      return;
+    }
     this.#show(group, batch);
     const queued: Batch = new Map();
     this.#throttled.set(group, queued);
     this.#timeouts.after(THROTTLE_MS, () => {
       this.#throttled.delete(group);
-      if (queued.size > 0) this.#showAndThrottle(group, queued);
+      if (queued.size > 0) this.#showOrQueue(group, queued);
     });
   }
 

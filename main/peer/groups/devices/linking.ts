@@ -99,10 +99,11 @@ export class Linking {
   /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
   onOpenFailed(link: string, { code, message }: FormError): void {
     if (!isCopiedLink(link)) return;
-    this.#notice = {
-      kind: 'failed',
-      message: hasEnded(code) ? t.devices.request.expired : message,
-    };
+    this.#showError(hasEnded(code) ? t.devices.request.expired : message);
+  }
+
+  #showError(message: string): void {
+    this.#notice = { kind: 'failed', message };
     this.#deps.manager.changed();
   }
 
@@ -137,9 +138,7 @@ export class Linking {
     // already linked.
     if (this.#isLinked) {
       this.#request = null;
-      this.#notice = { kind: 'failed', message: t.devices.request.alreadyLinked };
-      this.#deps.manager.changed();
-      return;
+      return this.#showError(t.devices.request.alreadyLinked);
     }
     this.#deps.deviceStore.save();
     const fresh = newSelf(this.#deps, name);

@@ -92,12 +92,10 @@ export class UnreadTracker {
     this.#hasViewed = options.readTo !== null;
   }
 
-  /** Applies the stored read marks to the messages that are pending when the group is opened. */
-  begin(pending: readonly PendingMessage[]): void {
-    const read = pending.filter((message) =>
-      wasReadWhilePending(message, this.#options.readPending),
-    );
-    this.#readPending = new Set(read.map(({ id }) => id));
+  /** Marks those of `pending` as read that `marks` cover; by default the marks that were stored when the group was opened. */
+  applyPendingMarks(pending: readonly PendingMessage[], marks = this.#options.readPending): void {
+    for (const message of pending)
+      if (wasReadWhilePending(message, marks)) this.#readPending.add(message.id);
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
@@ -226,10 +224,7 @@ export class UnreadTracker {
   raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    const read = this.#source
-      .folded()
-      .messages.filter((message) => wasReadWhilePending(message, readPending));
-    this.#readPending = new Set([...this.#readPending, ...read.map(({ id }) => id)]);
+    this.applyPendingMarks(this.#source.folded().messages, readPending);
     this.recountSoon();
   }
 

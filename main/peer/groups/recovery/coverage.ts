@@ -40,6 +40,10 @@ export async function revokeRecoveryInvites(
   }
 }
 
+export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: string): boolean {
+  return file?.groups[id]?.invites.includes(invite) === true;
+}
+
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
 export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: OpenGroupSnapshot): boolean {
   const newest = file.groups[id]?.invites.at(-1);

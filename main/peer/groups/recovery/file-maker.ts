@@ -12,7 +12,7 @@ import type { OwnDevices } from '../devices/own-devices.ts';
 import { groupTitleOf, ownMemberOf } from '../group-card.ts';
 import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
-import { obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
+import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
@@ -60,7 +60,7 @@ export class FileMaker {
     [this.#store.data.file, this.#draft] = [draft, null];
     this.#store.save();
     for (const running of all)
-      await revokeRecoveryInvites(running, (key) => !has(draft, running, key));
+      await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.id, key));
   }
 
   async discard(all: readonly OpenGroupSnapshot[]): Promise<void> {
@@ -68,7 +68,7 @@ export class FileMaker {
     if (draft === null) return;
     this.#draft = null;
     for (const running of all)
-      await revokeRecoveryInvites(running, (key) => has(draft, running, key));
+      await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.id, key));
   }
 
   /** Leaves a note with an invite to `newer` in groups that the file opens. */
@@ -95,10 +95,6 @@ export class FileMaker {
     file.groups[newer.id] = { invites, carriers: stored };
     this.#store.save();
   }
-}
-
-function has(file: KnownRecoveryFile, { id }: OpenGroupSnapshot, invite: string): boolean {
-  return file.groups[id]?.invites.includes(invite) === true;
 }
 
 async function inviteTo(

@@ -15,12 +15,13 @@ import { key } from '../../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../../shared/model.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { concatBytes, hexOf } from '../../bytes.ts';
 import { secureRandomBytes, sha256 } from '../../keys/identity.ts';
 import { SCRYPT_EFFORT } from '../../keys/join-code.ts';
 import { openWithKey, sealWithKey } from '../../mailbox/envelope.ts';
+import { decodeNote } from '../user/note-format.ts';
 
 export const RECOVERY_WORDS = 6;
 const VERSION = 1;
@@ -125,11 +126,8 @@ export async function openRecoveryFile(
   const [salt, sealed] = [body.value.subarray(0, SALT_BYTES), body.value.subarray(SALT_BYTES)];
   const plain = openWithKey(await keyOf(words.value, salt), sealed);
   if (plain === null) return err({ kind: 'wrong-words' });
-  try {
-    return ok(v.parse(contentSchema, JSON.parse(decodeUtf8(plain) ?? '')));
-  } catch {
-    return err({ kind: 'damaged' });
-  }
+  const content = decodeNote(contentSchema, plain);
+  return content === null ? err({ kind: 'damaged' }) : ok(content);
 }
 
 /** Converts in chunks, since the number of a call's arguments is limited. */

@@ -14,10 +14,11 @@ import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-sna
 import type { SettingsStore } from '../settings-store.ts';
 import { notReady } from '../error-text.ts';
 import {
+  holdsInvite,
   isRevokedIn,
   obstacleToRecovery,
-  restorableGroups,
   recoveryInvitesIn,
+  restorableGroups,
   revokeRecoveryInvites,
 } from './coverage.ts';
 import type { FileMaker } from './file-maker.ts';
@@ -103,9 +104,10 @@ export class RecoveryService {
 
   async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
     await this.#reconciler.command(async () => {
-      if (!keepsOwn) this.#store.data.file = null;
+      const { data } = this.#store;
+      if (!keepsOwn) data.file = null;
       for (const running of this.#all()) {
-        await revokeRecoveryInvites(running, (invite) => !this.#isOwn(running, invite));
+        await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.id, key));
       }
     });
     return null;
@@ -175,10 +177,6 @@ export class RecoveryService {
     return allOpenSnapshots(this.#deps.manager);
   }
 
-  #isOwn({ id }: OpenGroupSnapshot, invite: string): boolean {
-    return this.#store.data.file?.groups[id]?.invites.includes(invite) === true;
-  }
-
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #reach(all: readonly OpenGroupSnapshot[]): ReadonlySet<string> {
     const { manager, settings } = this.#deps;
@@ -230,7 +228,7 @@ export class RecoveryService {
         .flatMap((one) => obstacleToRecovery(one) ?? [])
         .sort((a, b) => (a.name < b.name ? -1 : 1)),
       hasOtherFiles: all.some((one) =>
-        recoveryInvitesIn(one).some(({ key }) => !this.#isOwn(one, key)),
+        recoveryInvitesIn(one).some(({ key }) => !holdsInvite(file, one.id, key)),
       ),
       isOfferDismissed,
       refused: [...refused],
