@@ -35,7 +35,6 @@ import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReachabilityRequests } from './reachability.ts';
 import { ReadState } from './reading/read-state.ts';
-import type { TopicReadState } from './reading/unread-tracker.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { TurnedAwayList } from './turned-away.ts';
@@ -76,61 +75,85 @@ export class GroupSession {
   #self: PersonKey | null = null;
 
   constructor(ref: GroupRef, options: GroupSessionOptions) {
+    const { emit, notifier, onCardChanged, store } = options;
     this.ref = ref;
     this.#options = options;
-    this.clockOffsets = new ClockOffsets(ref, options.store);
+    this.clockOffsets = new ClockOffsets(ref, store);
     this.turnedAway = new TurnedAwayList(ref, options);
     this.#events = new PeerEventHandler(this, options);
     this.directChat = new DirectChatState(ref, {
-      store: options.store,
-      onCardChanged: options.onCardChanged,
+      ...options,
       onPartnerLeft: () => {
         if (this.status !== null) this.#events.onStatus(this.status);
       },
     });
     this.earlyMessages = new EarlyMessages(ref, {
-      store: options.store,
-      onChanged: options.onCardChanged,
+      store,
+      onChanged: onCardChanged,
       postGreetings: () => {
         if (this.phase.kind !== 'open') this.peer?.latestInstance.mailbox.postGreetings();
       },
     });
-    this.opener = this.#createOpener();
+    const openerOptions = {
+      ...options,
+      earlyMessages: this.earlyMessages,
+      presence: this.#events.presenceHooks(),
+      createOpenGroup: this.#createOpenGroup.bind(this),
+    };
+    this.opener = new GroupOpener(ref, openerOptions, this.#events);
     this.reachability = new ReachabilityRequests(ref, {
       ...options,
       opener: this.opener,
       lastStatus: () => this.lastStatus,
     });
     this.readState = new ReadState(ref, {
-      store: options.store,
+      store,
       conversation: () => this.conversation,
       isRendererStale: () => this.opener.attempt?.isShown === false,
       onRead: () => {
         this.presences.onRead();
         this.readMarkSync.onReadHere();
-        options.notifier.onRead(ref);
-        options.onCardChanged();
+        notifier.onRead(ref);
+        onCardChanged();
       },
     });
     this.overview = new OverviewState(ref, {
-      store: options.store,
-      emit: options.emit,
-      onCardChanged: options.onCardChanged,
+      ...options,
       markAllRead: () => {
         const seq = this.conversation?.allTopics.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
       },
     });
-    this.readMarkSync = this.#createReadMarkSync();
-    this.presences = this.#createPresenceTracker();
+    this.readMarkSync = new ReadMarkSync({
+      lastStatus: () => this.lastStatus,
+      pollStatus: () => this.peer?.status(),
+      readTo: () => this.settings?.readTo ?? 0,
+      send: (seq, to) => this.peerIfOpen?.sendPresence({ kind: 'has-read', seq }, to),
+      raise: (marks) => this.readState.raise(marks),
+      onReadElsewhere: (unread) => {
+        if (unread === 0) notifier.onRead(ref, 'elsewhere');
+        emit({ kind: 'read-elsewhere', payload: unread });
+      },
+    });
+    this.presences = new PresenceTracker({
+      settings: () => store.settings(),
+      readTo: () => this.settings?.readTo ?? 0,
+      readPending: () => this.settings?.readPending ?? {},
+      self: () => this.#self,
+      lastStatus: () => this.lastStatus,
+      pollStatus: () => this.peerIfOpen?.status(),
+      clockOffsetOf: (device) => this.clockOffsets.of(device),
+      send: (presence) => this.peerIfOpen?.sendPresence(presence),
+      onViewChanged: () => this.#emitPresence(),
+      known: this.settings?.people ?? {},
+      remember: (people) => store.updateGroupLater(ref, { people }),
+    });
     this.traceSharing = new TraceSharing({
-      isAllowed: () => options.store.settings().shareProtocol,
+      isAllowed: () => store.settings().shareProtocol,
       onSeenByChanged: () => this.#emitPresence(),
     });
     this.mailbox = new MailboxSetup(ref, {
-      store: options.store,
-      log: options.log,
-      onCardChanged: options.onCardChanged,
+      ...options,
       supply: options.relaySupply ?? null,
       peer: () => this.peer,
     });
@@ -246,11 +269,6 @@ export class GroupSession {
     return null;
   }
 
-  #topicReadState(): TopicReadState {
-    const { muted = [], readIn = {} } = this.settings ?? {};
-    return { topics: this.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
-  }
-
   get settings(): GroupSettings | null {
     return this.#options.store.group(this.ref);
   }
@@ -268,38 +286,6 @@ export class GroupSession {
     return this.#events.lastStatus;
   }
 
-  #createPresenceTracker(): PresenceTracker {
-    const { store } = this.#options;
-    return new PresenceTracker({
-      settings: () => store.settings(),
-      readTo: () => this.settings?.readTo ?? 0,
-      readPending: () => this.settings?.readPending ?? {},
-      self: () => this.#self,
-      lastStatus: () => this.lastStatus,
-      pollStatus: () => this.peerIfOpen?.status(),
-      clockOffsetOf: (device) => this.clockOffsets.of(device),
-      send: (presence) => this.peerIfOpen?.sendPresence(presence),
-      onViewChanged: () => this.#emitPresence(),
-      known: this.settings?.people ?? {},
-      remember: (people) => store.updateGroupLater(this.ref, { people }),
-    });
-  }
-
-  #createReadMarkSync(): ReadMarkSync {
-    const { notifier, emit } = this.#options;
-    return new ReadMarkSync({
-      lastStatus: () => this.lastStatus,
-      pollStatus: () => this.peer?.status(),
-      readTo: () => this.settings?.readTo ?? 0,
-      send: (seq, to) => this.peerIfOpen?.sendPresence({ kind: 'has-read', seq }, to),
-      raise: (marks) => this.readState.raise(marks),
-      onReadElsewhere: (unread) => {
-        if (unread === 0) notifier.onRead(this.ref, 'elsewhere');
-        emit({ kind: 'read-elsewhere', payload: unread });
-      },
-    });
-  }
-
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async runDiagnostics(): Promise<readonly Finding[]> {
     return (await (await this.peer?.whenRunning())?.diagnose()) ?? [];
@@ -310,46 +296,18 @@ export class GroupSession {
     if (this.peerIfOpen !== null) this.#events.onPolledStatus(this.peerIfOpen.status());
   }
 
-  #createOpener(): GroupOpener {
-    const { log, onOpenFailed, openPeerHandle, store } = this.#options;
-    const options = {
-      log,
-      onOpenFailed,
-      openPeerHandle,
-      store,
-      earlyMessages: this.earlyMessages,
-      presence: this.#events.presenceHooks(),
-      createOpenGroup: this.#createOpenGroup.bind(this),
-    };
-    return new GroupOpener(this.ref, options, this.#events);
-  }
-
   #createOpenGroup(
     attempt: Readonly<OpeningAttempt>,
     peer: PeerHandle,
     { group: origin, key, person }: PeerReadyEvent,
     onFailed: ConversationOptions['onFailed'],
   ): OpenGroup {
-    const { site, store } = this.#options;
+    const { notifier, onCardChanged, site, store, views } = this.#options;
     this.#self = person ?? key;
-    const viewOptions = { group: bytesOfHex(origin), self: this.#self, onFailed };
-    return new OpenGroup({
-      peer,
-      conversation: this.#createConversation(attempt, peer, viewOptions),
-      origin,
-      site,
-      saveVerifiedKeys: (verifiedKeys) => store.updateGroupLater(this.ref, { verifiedKeys }),
-    });
-  }
-
-  #createConversation(
-    attempt: Readonly<OpeningAttempt>,
-    peer: PeerHandle,
-    viewOptions: Pick<ConversationOptions, 'group' | 'onFailed' | 'self'>,
-  ): Conversation {
-    const { notifier, onCardChanged, store, views } = this.#options;
-    return new Conversation({
-      ...viewOptions,
+    const conversation = new Conversation({
+      group: bytesOfHex(origin),
+      self: this.#self,
+      onFailed,
       views,
       folder: store.folderOf(this.ref),
       wasTruncated: attempt.params.fork !== undefined,
@@ -384,13 +342,23 @@ export class GroupSession {
         onCardChanged();
       },
       onListNotice: (notice) => this.#events.onListNotice(notice),
-      topicReadState: () => this.#topicReadState(),
+      topicReadState: () => {
+        const { muted = [], readIn = {} } = this.settings ?? {};
+        return { topics: this.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
+      },
       onUnread: (message) => this.#events.onUnread(message),
       isAdmin: (who) => {
         const { members } = peer.status();
         return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
       },
       onCorrection: (correction) => notifier.onCorrection(this.ref, correction),
+    });
+    return new OpenGroup({
+      peer,
+      conversation,
+      origin,
+      site,
+      saveVerifiedKeys: (verifiedKeys) => store.updateGroupLater(this.ref, { verifiedKeys }),
     });
   }
 }

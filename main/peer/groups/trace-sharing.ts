@@ -165,7 +165,7 @@ export class TraceSharing {
     who: PeerKey,
     { at, eventsJson }: Extract<TracePresence, { kind: 'trace-events' }>,
   ): void {
-    const id = this.#idOf(who);
+    const id = this.#peer?.status().peers.find(({ key }) => key === who)?.id ?? null;
     if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
     this.#receivedChars += eventsJson.length;
     const now = monotonicNow();
@@ -186,10 +186,6 @@ export class TraceSharing {
   #expireSharing(id: PeerId): void {
     this.#sharing.delete(id);
     this.#window?.([{ at: monotonicNow(), peer: id, kind: 'hushes' }]);
-  }
-
-  #idOf(who: PeerKey): PeerId | null {
-    return this.#peer?.status().peers.find(({ key }) => key === who)?.id ?? null;
   }
 }
 

@@ -7,7 +7,7 @@ import { crypto } from '#platform/crypto';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { pairingLinkOf } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerKey } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { Alarm, wallNow } from '../../clock.ts';
@@ -58,7 +58,9 @@ export class LinkOffer {
     const opened = await pairing.open({
       invite: null,
       anywhere: reach.anywhere,
-      onEvent: (event) => this.#onEvent(event),
+      onEvent: (event) => {
+        if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));
+      },
       onNote: (note, author) => this.#onNote(note, author),
     });
     const until = wallNow() + PAIRING_MS;
@@ -106,10 +108,6 @@ export class LinkOffer {
     const read = readInvite(made.value.link ?? '');
     if (!read.ok) return notReady(read.error);
     return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
-  }
-
-  #onEvent(event: PeerEvent): void {
-    if (event.kind === 'error' && event.error.fatal) this.#fail(rejectionText(event.error));
   }
 
   #onNote(note: DeviceNote, author: PeerKey): void {

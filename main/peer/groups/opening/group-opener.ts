@@ -11,7 +11,6 @@ import type {
   GroupRef,
   PeerProfile,
 } from '../../../../shared/ipc/contract.ts';
-import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../../shared/model.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -295,17 +294,12 @@ export class GroupOpener {
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
-  #onMailboxStatus(
-    { joinProgress, ready }: OpeningAttempt,
-    mailbox: MailboxStatus | undefined,
-  ): void {
-    if (this.#phase.kind !== 'joining' || ready !== null) return;
-    if (joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
-  }
-
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
     if (attempt !== this.#attempt) return;
-    if (event.kind === 'status') this.#onMailboxStatus(attempt, event.status.mailbox);
+    if (event.kind === 'status' && this.#phase.kind === 'joining' && attempt.ready === null) {
+      const { joinProgress } = attempt;
+      if (joinProgress.applyMailboxStatus(event.status.mailbox)) this.#setPhase(joinProgress.phase);
+    }
     if (event.kind === 'ready') {
       attempt.ready = event;
       if (attempt.peer !== null) void this.#becomeOpen(attempt, attempt.peer, event);
@@ -330,27 +324,16 @@ export class GroupOpener {
     else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
   }
 
-  #onWarning(attempt: OpeningAttempt, error: PeerError): void {
-    if (this.#phase.kind !== 'open') {
-      this.#onWarningBeforeOpen(attempt, error);
-      return;
-    }
+  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
+    const isOpen = this.#phase.kind === 'open';
     // The invite dialog shows this where it matters, and users who are offline know it anyway.
-    if (error.code === 'BLOCKED') return;
+    if (isOpen && error.code === 'BLOCKED') return;
     // A member has closed their app. The member list already shows who is offline.
-    if (error.code === 'UNREACHABLE') return;
-    this.#reportWarning(error);
-  }
-
-  #reportWarning(error: PeerError): void {
-    const payload = { ...error, message: warningText(error) };
-    this.#listener.onWarning(payload);
-  }
-
-  #onWarningBeforeOpen({ joinProgress }: OpeningAttempt, error: PeerError): void {
-    // Clock skew still matters once the group is open.
-    if (error.code === 'CLOCK') this.#reportWarning(error);
-    if (joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
+    if (isOpen && error.code === 'UNREACHABLE') return;
+    // Clock skew that is found while joining still matters once the group is open.
+    if (isOpen || error.code === 'CLOCK')
+      this.#listener.onWarning({ ...error, message: warningText(error) });
+    if (!isOpen && joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
       this.#setPhase(joinProgress.phase);
   }
 
