@@ -103,11 +103,9 @@ export interface OpeningAttempt {
   peer: PeerHandle | null;
   ready: PeerReadyEvent | null;
   openGroup: OpenGroup | null;
-  /** A fatal error has been reported. */
-  failed: boolean;
   /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
   isShown: boolean;
-  /** The first fatal error that the peer has reported. */
+  /** The attempt's first fatal error. */
   fatalError: PeerError | null;
   readonly joinProgress: JoinProgress;
 }
@@ -171,7 +169,6 @@ export class GroupOpener {
       peer: null,
       ready: null,
       openGroup: null,
-      failed: false,
       isShown: false,
       fatalError: null,
       joinProgress: new JoinProgress(params),
@@ -308,7 +305,7 @@ export class GroupOpener {
         this.#onFatal(attempt, event.error);
       else this.#onWarning(attempt, event.error);
     } else if (event.kind === 'closed') {
-      if (attempt.ready !== null && !attempt.failed) this.#becomeEnded();
+      if (attempt.ready !== null && attempt.fatalError === null) this.#becomeEnded();
     } else if (event.kind === 'fork-offered') this.#onForkOffered(event);
     else this.#listener.onEvent(event);
   }
@@ -338,8 +335,7 @@ export class GroupOpener {
   }
 
   #onFatal(attempt: OpeningAttempt, error: PeerError): void {
-    if (attempt.failed) return;
-    attempt.failed = true;
+    if (attempt.fatalError !== null) return;
     attempt.fatalError = error;
     // While the peer is starting, `#start` handles the error.
     if (attempt.peer !== null) void this.#retryOrFail(attempt, error);
@@ -407,12 +403,12 @@ export class GroupOpener {
     // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
     // pending list.
     await peer.latestInstance.greetings.whenStored();
-    if (attempt !== this.#attempt || attempt.failed) return;
+    if (attempt !== this.#attempt || attempt.fatalError !== null) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#stored();
     if (stored !== null && stored.group !== origin) {
       // The data folder was empty, so the peer has founded a new group in it.
-      attempt.failed = true;
+      attempt.fatalError = DATA_IS_GONE;
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
@@ -426,7 +422,7 @@ export class GroupOpener {
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === stored?.topic)?.id ?? null,
     );
-    if (attempt !== this.#attempt || attempt.failed) return;
+    if (attempt !== this.#attempt || attempt.fatalError !== null) return;
     const name =
       attempt.params.profile.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
     const self: PeerProfile = { id, name, host, port };
