@@ -11,7 +11,7 @@ import type {
   GroupSnapshot,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, GroupHandlers } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerStatus, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
@@ -55,7 +55,7 @@ export interface GroupSessionOptions extends PeerEventHandlerOptions {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class GroupSession {
+export class GroupSession implements GroupHandlers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readState: ReadState;

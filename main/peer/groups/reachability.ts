@@ -1,6 +1,6 @@
 /** Handles the requests that set from where a group's peer can be reached: the local network or the internet. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs, ReachabilityHandlers } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import { isLoopbackHost } from '../addresses.ts';
@@ -15,7 +15,7 @@ interface ReachabilityOptions {
   readonly onCardChanged: () => void;
 }
 
-export class ReachabilityRequests {
+export class ReachabilityRequests implements ReachabilityHandlers {
   readonly #ref: GroupRef;
   readonly #options: ReachabilityOptions;
 

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/inferred.ts';
 import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
-import { DEFAULT_SETTINGS, type LastSeen } from '../../../shared/ipc/contract.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
   notificationLevel,
@@ -15,7 +15,6 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
-import type { MessageId, Seq } from '../../../shared/model.ts';
 
 /** The keys of the file and of its groups that have another name in the code. */
 const NAMES_IN_CODE = {
@@ -40,13 +39,8 @@ export type GroupSettings = Renamed<Inferred<typeof groupSchema>>;
 /** A pending join: what the user entered to join a group that has not answered yet. */
 export type StoredJoin = Inferred<typeof joinSchema>;
 
-/** Another member's state when last online. */
-export interface LastKnownMember extends LastSeen {
-  /** The person's read receipt; 0 if they send none. */
-  readonly readTo: Seq;
-  /** See `PresenceView.readOwnTo`. */
-  readonly readOwnTo?: MessageId | undefined;
-}
+/** Another member's state when last online. `LastSeen` describes the fields that the renderer gets. */
+export type LastKnownMember = GroupSettings['people'][string];
 
 /** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
 export type Bookmark = Inferred<typeof bookmarkSchema>;
@@ -113,7 +107,9 @@ export const groupSchema = v.object({
     v.object({
       at: number,
       storedTo: number,
+      /** The person's read receipt; 0 if they send none. */
       readTo: number,
+      /** See `PresenceView.readOwnTo`. */
       readOwnTo: v.optional(v.string()),
       aliveAt: v.optional(number),
       activeAt: v.optional(number),

@@ -1,7 +1,7 @@
 /** Stores the joining peers that were refused for an expired or used-up invite, so that the group's card can list them. */
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, TurnedAwayHandlers } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { SettingsStore } from './settings-store.ts';
 
@@ -10,7 +10,7 @@ interface TurnedAwayOptions {
   readonly onCardChanged: () => void;
 }
 
-export class TurnedAwayList {
+export class TurnedAwayList implements TurnedAwayHandlers {
   readonly #ref: GroupRef;
   readonly #options: TurnedAwayOptions;
 

@@ -24,12 +24,7 @@ const LEAVING_MS = 5_000;
 export interface UserStateOptions
   extends
     Omit<DeviceOptions, 'onJoining' | 'servePage'>,
-    Pick<DirectServiceDeps, 'capabilities' | 'notifier'> {
-  /** The page server for phones; null in a browser. */
-  readonly pages: {
-    readonly isServing: (group: GroupRef) => boolean;
-    readonly serve: NonNullable<DeviceOptions['servePage']>;
-  } | null;
+    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages'> {
   readonly window: () => ReturnType<DirectServiceDeps['window']> & {
     readonly selectIfIdle: (ref: GroupRef) => void;
   };

@@ -64,7 +64,7 @@ export interface DirectServiceDeps {
   /** The page server for phones; null in a browser. */
   readonly pages: {
     readonly isServing: (group: GroupRef) => boolean;
-    readonly serve: (group: GroupRef) => Promise<unknown>;
+    readonly serve: (group: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
   readonly log: Logger;
 }

@@ -15,22 +15,17 @@ import {
   FILE_REQUESTS,
   GROUP_INFO_REQUESTS,
   GROUP_REQUESTS,
-  type GroupHandlers,
   INVITE_REQUESTS,
   LIST_REQUESTS,
   LISTING_REQUESTS,
   MAILBOX_REQUESTS,
-  type MailboxHandlers,
   OVERVIEW_STATE_REQUESTS,
-  type OverviewStateHandlers,
   MEMBERSHIP_REQUESTS,
   MESSAGE_REQUESTS,
   NEARBY_REQUESTS,
   QUERY_REQUESTS,
   REACHABILITY_REQUESTS,
-  type ReachabilityHandlers,
   READ_STATE_REQUESTS,
-  type ReadStateHandlers,
   RECOVERY_REQUESTS,
   type RequestName,
   REQUESTS,
@@ -39,37 +34,21 @@ import {
   SYSTEM_REQUESTS,
   TOPIC_REQUESTS,
   TURNED_AWAY_REQUESTS,
-  type TurnedAwayHandlers,
   WINDOW_REQUESTS,
 } from '../../../../shared/ipc/requests.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../group-session.ts';
 import type { OpenGroup } from '../open/open-group.ts';
-
-/** A group's handlers. `open` is null unless the group is open. */
-type GroupRequestHandlers = GroupHandlers & {
-  readonly reachability: ReachabilityHandlers;
-  readonly turnedAway: TurnedAwayHandlers;
-  readonly readState: ReadStateHandlers;
-  readonly mailbox: MailboxHandlers;
-  readonly overview: OverviewStateHandlers;
-  readonly open: OpenGroup | null;
-};
+import type { UserState } from '../user-state.ts';
+import type { WindowSession } from './window-session.ts';
 
 /** The request handlers. Requests about a group are routed to that group. */
 export interface RequestHandlers {
-  readonly groups: { readonly get: (ref: GroupRef) => GroupRequestHandlers | null };
-  readonly windowSession: Handlers<typeof WINDOW_REQUESTS> & {
-    readonly composer: Handlers<typeof COMPOSER_REQUESTS>;
-    readonly listings: Handlers<typeof LISTING_REQUESTS>;
-    readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
-    readonly startScreen: Handlers<typeof START_SCREEN_REQUESTS>;
-  };
-  readonly user: {
-    readonly devices: Handlers<typeof DEVICE_REQUESTS>;
-    readonly direct: Handlers<typeof DIRECT_REQUESTS>;
-    readonly recovery: Handlers<typeof RECOVERY_REQUESTS>;
-  };
+  readonly groups: Pick<GroupManager, 'get'>;
+  readonly windowSession: WindowSession;
+  readonly user: UserState;
   readonly system: Handlers<typeof SYSTEM_REQUESTS>;
 }
 
@@ -142,10 +121,7 @@ function inApp<Table extends Partial<typeof REQUESTS>>(
 
 type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
 
-function inGroup<Table>(
-  table: Table,
-  handlerOf: HandlerOf<GroupRequestHandlers, Table>,
-): Route<Table> {
+function inGroup<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
   return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
 }
 
@@ -160,7 +136,7 @@ function inPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<T
   return { table, answer };
 }
 
-function withGroup(answer: Answerer<GroupRequestHandlers>): Answerer<RequestHandlers> {
+function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
   return ({ groups }, name, args) => {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const group = groups.get(ref);
