@@ -4,9 +4,9 @@
  * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
  * events are merged, so a message is never reported final before it is reported accepted.
  */
-import type { Timer } from '#platform/runtime';
 import type { RendererEvent } from '../../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../../shared/model.ts';
+import { Alarm, monotonicNow } from '../../clock.ts';
 
 /** One frame at 60 Hz. */
 export const FRAME_MS = 16;
@@ -21,7 +21,7 @@ const REPLACED: ReadonlySet<RendererEvent['kind']> = new Set([
 export class EventBatcher {
   readonly #send: (event: RendererEvent) => void;
   #queue: RendererEvent[] = [];
-  #timer: Timer | null = null;
+  readonly #flushDue = new Alarm(() => this.flush());
   #flushedAt = 0;
 
   constructor(send: (event: RendererEvent) => void) {
@@ -37,15 +37,13 @@ export class EventBatcher {
     const merged = last === undefined ? null : mergeRowChanges(last, event);
     if (merged === null) this.#queue.push(event);
     else this.#queue[this.#queue.length - 1] = merged;
-    const wait = Math.max(0, this.#flushedAt + FRAME_MS - performance.now());
-    this.#timer ??= setTimeout(() => this.flush(), wait);
+    this.#flushDue.set(this.#flushedAt + FRAME_MS);
   }
 
   /** Sends what is queued now. */
   flush(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
-    this.#flushedAt = performance.now();
+    this.#flushDue.clear();
+    this.#flushedAt = monotonicNow();
     const events = this.#queue;
     this.#queue = [];
     for (const event of mergePendingEvents(events)) this.#send(event);
