@@ -49,10 +49,7 @@ import { isAlone, isSelf } from './selectors.ts';
 export type ChatEvent =
   | GroupEvent
   | { readonly kind: 'app-changed'; readonly payload: AppView }
-  | OwnEvent;
-
-/** The events that arise in the renderer. */
-type OwnEvent =
+  // The remaining events arise in the renderer.
   | {
       readonly kind: 'snapshot-loaded';
       readonly app: AppView;
@@ -197,13 +194,6 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, saved: new Set(event.payload) };
     case 'message-wanted':
       return applyWanted(state, event.payload);
-    default:
-      return applyOwnEvent(state, event);
-  }
-}
-
-function applyOwnEvent(state: ChatState, event: OwnEvent): ChatState {
-  switch (event.kind) {
     case 'fields-set': {
       const { kind: _, ...fields } = event;
       return { ...state, ...fields };

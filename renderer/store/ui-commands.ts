@@ -96,7 +96,7 @@ export function createCommandRunner(
   store: StoreApi<ChatState>,
   actions: CommandActions,
 ): (command: UiCommand) => void {
-  const { openDialog, selectGroup } = actions;
+  const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
   let wanted: { readonly group: GroupRef | null } | null = null;
@@ -119,6 +119,7 @@ export function createCommandRunner(
   return (command) => {
     const state = store.getState();
     if (!isCommandEnabled(state, command)) return;
+    const { selected, settings } = state.app;
     switch (command) {
       case 'new-group':
         show(null);
@@ -132,61 +133,45 @@ export function createCommandRunner(
       case 'next-unread':
         show(nextUnread(withRequestedGroup(state)));
         return;
+      case 'search':
+        openSearch();
+        return;
+      case 'search-all':
+        openDialog(null);
+        actions.setListSearch({ isWanted: true });
+        return;
+      case 'mark-unread':
+      case 'pin-group':
+      case 'archive-group':
+        markSelected(state.app, command, actions);
+        return;
+      case 'mute':
+        if (selected !== null) void setNotificationLevel({ notificationLevel: toggledMute(state) });
+        return;
+      case 'larger-text':
+      case 'smaller-text':
+      case 'normal-text':
+        chooseSettings({ ...settings, textSize: nextSize(settings, command) });
+        return;
+      case 'forward': {
+        const newest = newestMessage(state);
+        if (newest !== null) void actions.forwardMessage(newest);
+        return;
+      }
+      case 'select-messages':
+        openDialog(null);
+        actions.beginSelection(null);
+        return;
+      case 'name-group':
+      case 'name-self':
+      case 'export':
+      case 'leave-group':
+        if (selected !== null) openDialog({ kind: command, group: selected });
+        return;
       default:
-        runInPlace(state, command, actions);
+        openDialog({ kind: command });
     }
   };
-}
-
-type GroupSwitch = 'new-group' | 'next-group' | 'previous-group' | 'next-unread';
-
-/** Runs a command that selects no other group. */
-function runInPlace(
-  state: ChatState,
-  command: Exclude<UiCommand, GroupSwitch>,
-  actions: CommandActions,
-): void {
-  const { chooseSettings, openDialog, openSearch, setNotificationLevel } = actions;
-  const { selected, settings } = state.app;
-  switch (command) {
-    case 'search':
-      openSearch();
-      return;
-    case 'search-all':
-      openDialog(null);
-      actions.setListSearch({ isWanted: true });
-      return;
-    case 'mark-unread':
-    case 'pin-group':
-    case 'archive-group':
-      markSelected(state.app, command, actions);
-      return;
-    case 'mute':
-      if (selected !== null) void setNotificationLevel({ notificationLevel: toggledMute(state) });
-      return;
-    case 'larger-text':
-    case 'smaller-text':
-    case 'normal-text':
-      chooseSettings({ ...settings, textSize: nextSize(settings, command) });
-      return;
-    case 'forward': {
-      const newest = newestMessage(state);
-      if (newest !== null) void actions.forwardMessage(newest);
-      return;
-    }
-    case 'select-messages':
-      openDialog(null);
-      actions.beginSelection(null);
-      return;
-    case 'name-group':
-    case 'name-self':
-    case 'export':
-    case 'leave-group':
-      if (selected !== null) openDialog({ kind: command, group: selected });
-      return;
-    default:
-      openDialog({ kind: command });
-  }
 }
 
 function markSelected(
