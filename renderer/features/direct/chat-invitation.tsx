@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { pictureAddressOf } from '../../store/direct.ts';
-import { useSharedUrl } from '../../store/files/shared-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { Avatar } from '../../ui/avatar.tsx';
@@ -38,7 +38,7 @@ export function ChatInvitation() {
 }
 
 export function PartnerAvatar({ chat }: { readonly chat: DirectChatView }) {
-  const picture = useSharedUrl(pictureAddressOf(chat));
+  const picture = useLoadableUrl(pictureAddressOf(chat));
   const name = sanitizeLine(chat.name);
   return <Avatar name={name} colour={chat.colour} size="large" picture={picture} />;
 }

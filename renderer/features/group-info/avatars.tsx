@@ -5,7 +5,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
-import { useSharedUrl } from '../../store/files/shared-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
 import { authorName, groupColours, isSelf, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -29,7 +29,7 @@ export function MemberAvatar({
     const chat = shownDirectChat(state);
     return pictureAddressOf(chat, isSelf(status, who) ? chat?.own : chat);
   });
-  return <Avatar name={name} colour={colour} size={size} picture={useSharedUrl(address)} />;
+  return <Avatar name={name} colour={colour} size={size} picture={useLoadableUrl(address)} />;
 }
 
 export function GroupAvatar({
@@ -42,7 +42,7 @@ export function GroupAvatar({
   const { name, picture, ref } = group;
   const groups = useChat(({ app }) => app.groups);
   const inOrigin = useChat(({ app }) => pictureAddressOf(directChatOf(app, ref)));
-  const url = useSharedUrl(
+  const url = useLoadableUrl(
     picture === undefined ? inOrigin : attachmentUrl(ref, picture, ['avatar']),
   );
   const colour = groupColours(groups).get(ref) ?? 0;

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatFace } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
-import { useSharedUrl } from '../../store/files/shared-url.ts';
+import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
@@ -30,7 +30,9 @@ export function EarlyRow(
 ) {
   const { face, first, onDelete, sentAt, text, tick } = props;
   const [unfolded, setUnfolded] = useState(false);
-  const picture = useSharedUrl(useChat((state) => pictureAddressOf(shownDirectChat(state), face)));
+  const picture = useLoadableUrl(
+    useChat((state) => pictureAddressOf(shownDirectChat(state), face)),
+  );
   const isTouch = useIsTouch();
   const [name, isOwn] = [sanitizeLine(face.name), tick !== null];
   const time = sentAt === undefined ? '' : formatTime(sentAt);

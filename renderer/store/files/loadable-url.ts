@@ -1,5 +1,5 @@
 /** The app's window loads an attachment's URL (file-url.ts) directly. In a browser its bytes come through the bridge, as a blob. */
-import { useEffect, useState } from 'react';
+import { useCallback, useSyncExternalStore } from 'react';
 import { findBridge } from '../../bridge.ts';
 
 /** The bridge's function that reads this address as a blob; null if an element can load the address directly. */
@@ -32,18 +32,51 @@ export function withLoadableUrl(address: string, load: (url: string) => void): (
   };
 }
 
-/** Returns undefined if `address` is null, and while the blob loads. */
+interface Shared {
+  url: string | undefined;
+  free: () => void;
+  readonly listeners: Set<() => void>;
+}
+
+const shared = new Map<string, Shared>();
+
+function subscribe(address: string, listener: () => void): () => void {
+  const isFirst = !shared.has(address);
+  const entry = shared.get(address) ?? {
+    url: undefined,
+    free: () => undefined,
+    listeners: new Set(),
+  };
+  shared.set(address, entry);
+  entry.listeners.add(listener);
+  if (isFirst) {
+    entry.free = withLoadableUrl(address, (url) => {
+      entry.url = url;
+      for (const notify of entry.listeners) notify();
+    });
+  }
+  return () => {
+    entry.listeners.delete(listener);
+    // Deferred: an element that replaces this one has rendered with the URL already, and subscribes next.
+    queueMicrotask(() => {
+      if (entry.listeners.size > 0 || shared.get(address) !== entry) return;
+      entry.free();
+      shared.delete(address);
+    });
+  };
+}
+
+/**
+ * Returns undefined if `address` is null, and while the blob loads. Elements that show the same address share one blob, so
+ * a new row has it at once.
+ */
 export function useLoadableUrl(address: string | null): string | undefined {
-  const isDirect = address !== null && readerFor(address) === null;
-  const [loaded, setLoaded] = useState<{ readonly address: string; readonly url: string }>();
-  useEffect(() => {
-    if (address === null || isDirect) return undefined;
-    const free = withLoadableUrl(address, (url) => setLoaded({ address, url }));
-    return () => {
-      free();
-      setLoaded(undefined);
-    };
-  }, [address, isDirect]);
-  if (isDirect) return address;
-  return loaded?.address === address ? loaded.url : undefined;
+  const needsBlob = address !== null && readerFor(address) !== null;
+  return useSyncExternalStore(
+    useCallback(
+      (listener) => (needsBlob ? subscribe(address, listener) : () => undefined),
+      [address, needsBlob],
+    ),
+    () => (needsBlob ? shared.get(address)?.url : (address ?? undefined)),
+  );
 }
