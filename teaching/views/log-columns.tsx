@@ -1,6 +1,6 @@
 /** Each peer's log as a column, for phones. Entries with the same number share a row, the newest last. */
 import './log-columns.css';
-import { type CSSProperties, useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import {
   type PeerSnapshot,
   snapshotEntriesBetween,
@@ -8,7 +8,7 @@ import {
 } from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { EPOCH_COLOURS, lastSeq } from './logs.tsx';
+import { lastSeq, LogCell } from './logs.tsx';
 
 /** Older entries are reached by seeking back. */
 const SHOWN = 30;
@@ -69,21 +69,7 @@ function Numbered(props: {
   const { snapshot, nameOf, seq } = props;
   const [cell] = snapshot === undefined ? [] : snapshotEntriesBetween(snapshot.log, seq - 1, seq);
   if (snapshot === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
-  const { content, epoch } = cell;
-  const state = entryStateIn(snapshot.log, seq);
-  return (
-    <td>
-      <span
-        className="cell"
-        data-state={state}
-        data-kind={content.kind}
-        style={{ '--epoch': `var(--epoch-${epoch[0] % EPOCH_COLOURS})` } as CSSProperties}
-      >
-        <b>{seq}</b> {texts.cellContent(content, nameOf(epoch[1]))}
-        <span className="sr-only">, {texts.legend[state]}</span>
-      </span>
-    </td>
-  );
+  return <LogCell cell={cell} state={entryStateIn(snapshot.log, seq)} nameOf={nameOf} />;
 }
 
 function Waiting({

@@ -18,7 +18,7 @@ const CELL = 132;
 const NAME = 76;
 /** Horizontal padding, in pixels. */
 const PADDING = 48;
-export const EPOCH_COLOURS = 6;
+const EPOCH_COLOURS = 6;
 /** Cap on the pending messages rendered per peer; more than any screen fits. */
 const WAITING_SHOWN = 40;
 
@@ -92,7 +92,7 @@ function Row(props: {
   );
 }
 
-function LogCell(props: {
+export function LogCell(props: {
   readonly cell: TracedEntry;
   readonly state: ReturnType<typeof entryStateIn>;
   readonly nameOf: NameOf;
