@@ -5,6 +5,7 @@ import { useActions, useChat } from '../store/store-context.tsx';
 import { chordOf, keyLabelsOf, type KeyPress } from '../text/keys.ts';
 import { isFormField, suppressImeKeys } from '../ui/input-method.ts';
 import { useCapabilities } from './use-capabilities.ts';
+import { useListener } from './use-listener.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
 
@@ -20,29 +21,25 @@ export function useShortcuts(): void {
   const { openDialog, run, selectGroup } = useActions();
   const groups = useChat((state) => state.app.groups);
   const { host } = useCapabilities();
+  function onKeyDown(event: KeyboardEvent): void {
+    const chord = chordOf(event, IS_MAC);
+    // In a text input, a single character is text and not a shortcut.
+    if (chord.length === 1 && isFormField(event.target)) return;
+    const command = BY_KEYS.get(chord);
+    const group = groups[Number(GROUP_KEYS.exec(chord)?.[1] ?? 0) - 1];
+    if (command === undefined && group === undefined) return;
+    event.preventDefault();
+    // Keep other listeners from treating the key as typing.
+    event.stopPropagation();
+    if (command !== undefined) run(command);
+    if (group === undefined) return;
+    openDialog(null);
+    void selectGroup({ group: group.ref });
+  }
   // The IME listener must be registered before the shortcut listener below.
   useEffect(suppressImeKeys, []);
-  useEffect(() => {
-    // A browser has its own use for these keys: zoom, tabs, new window.
-    if (host === 'browser') return undefined;
-    function onKeyDown(event: KeyboardEvent): void {
-      const chord = chordOf(event, IS_MAC);
-      // In a text input, a single character is text and not a shortcut.
-      if (chord.length === 1 && isFormField(event.target)) return;
-      const command = BY_KEYS.get(chord);
-      const group = groups[Number(GROUP_KEYS.exec(chord)?.[1] ?? 0) - 1];
-      if (command === undefined && group === undefined) return;
-      event.preventDefault();
-      // Keep other listeners from treating the key as typing.
-      event.stopPropagation();
-      if (command !== undefined) run(command);
-      if (group === undefined) return;
-      openDialog(null);
-      void selectGroup({ group: group.ref });
-    }
-    window.addEventListener('keydown', onKeyDown, { capture: true });
-    return () => window.removeEventListener('keydown', onKeyDown, { capture: true });
-  }, [groups, host, openDialog, run, selectGroup]);
+  // A browser has its own use for these keys: zoom, tabs, new window.
+  useListener(host === 'browser' ? null : window, 'keydown', onKeyDown, { capture: true });
 }
 
 export function platformChordOf(pressed: KeyPress): string {

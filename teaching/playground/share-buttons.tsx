@@ -1,7 +1,8 @@
 /** Exports a run as a link or a file, and imports one. */
 import { FolderOpen, Link, Save } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useListener } from '../../renderer/hooks/use-listener.ts';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './run/share.ts';
@@ -84,16 +85,12 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
 
 /** Loads the run in the URL fragment, on mount and whenever the fragment changes. */
 function useLink(show: (shared: SharedRun | null) => void): void {
-  const latest = useRef(show);
-  latest.current = show;
-  useEffect(() => {
-    const read = (): void => {
-      if (location.hash.length > 1) latest.current(runFromHash(location.hash));
-    };
-    read();
-    window.addEventListener('hashchange', read);
-    return () => window.removeEventListener('hashchange', read);
-  }, []);
+  const read = (): void => {
+    if (location.hash.length > 1) show(runFromHash(location.hash));
+  };
+  const onMount = useEffectEvent(read);
+  useEffect(() => onMount(), []);
+  useListener(window, 'hashchange', read);
 }
 
 function download(text: string): void {

@@ -1,5 +1,5 @@
 /** Global keyboard shortcuts for playback, active unless the focused element needs the key. */
-import { useEffect, useRef } from 'react';
+import { useListener } from '../../renderer/hooks/use-listener.ts';
 import {
   type TracedFrame,
   type TraceTimeline,
@@ -40,28 +40,18 @@ interface Seen {
 }
 
 export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
-  const latest = useRef(moves);
-  latest.current = moves;
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      const { target, key, ctrlKey, altKey, metaKey } = event;
-      const element = target instanceof HTMLElement ? target : null;
-      if (altKey || element?.matches(TAKEN) === true) return;
-      const isPressed = element !== null && element.closest(PRESSED) !== null;
-      const isCommand = ctrlKey || metaKey;
-      const { current } = latest;
-      const act = isCommand ? commandOf(key, current) : actOf(key, current, isPressed);
-      if (act === null) return;
-      event.preventDefault();
-      act();
-    };
-    document.addEventListener('keydown', onKey);
-    document.addEventListener('click', leaveButton);
-    return () => {
-      document.removeEventListener('keydown', onKey);
-      document.removeEventListener('click', leaveButton);
-    };
-  }, []);
+  useListener(document, 'keydown', (event) => {
+    const { target, key, ctrlKey, altKey, metaKey } = event;
+    const element = target instanceof HTMLElement ? target : null;
+    if (altKey || element?.matches(TAKEN) === true) return;
+    const isPressed = element !== null && element.closest(PRESSED) !== null;
+    const isCommand = ctrlKey || metaKey;
+    const act = isCommand ? commandOf(key, moves) : actOf(key, moves, isPressed);
+    if (act === null) return;
+    event.preventDefault();
+    act();
+  });
+  useListener(document, 'click', leaveButton);
 }
 
 /** Blurs a button after a mouse click, so that Space toggles playback instead of pressing it again. */

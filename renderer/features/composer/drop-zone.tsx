@@ -3,10 +3,11 @@
  * entry under the pointer.
  */
 import { Ban, Upload } from 'lucide-react';
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { type RefObject, useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -57,88 +58,67 @@ interface Drops {
 function useDrops({ group, isTaken, setOver }: Drops): void {
   const { attachFiles, endSelection, report, selectGroup } = useActions();
   const isOwn = useOwnDrag();
-  useEffect(() => {
-    function onDragOver(event: DragEvent): void {
-      const transfer = event.dataTransfer;
-      if (transfer === null || isOwn.current) return;
-      const hasFiles = transfer.types.includes('Files');
-      if (!hasFiles && isField(event.target)) return;
-      event.preventDefault();
-      transfer.dropEffect = isTaken ? 'copy' : 'none';
-      if (hasFiles) setOver({ listed: groupBelow(event.target) });
+  useListener(window, 'dragover', (event) => {
+    const transfer = event.dataTransfer;
+    if (transfer === null || isOwn.current) return;
+    const hasFiles = transfer.types.includes('Files');
+    if (!hasFiles && isField(event.target)) return;
+    event.preventDefault();
+    transfer.dropEffect = isTaken ? 'copy' : 'none';
+    if (hasFiles) setOver({ listed: groupBelow(event.target) });
+  });
+  // `relatedTarget` is null once the pointer has left the window.
+  useListener(window, 'dragleave', (event) => {
+    if (event.relatedTarget === null) setOver(null);
+  });
+  useListener(window, 'drop', (event) => {
+    const transfer = event.dataTransfer;
+    setOver(null);
+    if (transfer === null || isOwn.current) return;
+    if (isImageUrlOnly(transfer)) report(t.files.onlyAddress);
+    if (!transfer.types.includes('Files')) {
+      if (!isField(event.target)) write(event, transfer.getData('text/plain'));
+      return;
     }
-    /** `relatedTarget` is null once the pointer has left the window. */
-    function onDragLeave(event: DragEvent): void {
-      if (event.relatedTarget === null) setOver(null);
-    }
-    function onDrop(event: DragEvent): void {
-      const transfer = event.dataTransfer;
-      setOver(null);
-      if (transfer === null || isOwn.current) return;
-      if (isImageUrlOnly(transfer)) report(t.files.onlyAddress);
-      if (!transfer.types.includes('Files')) {
-        if (!isField(event.target)) write(event, transfer.getData('text/plain'));
-        return;
-      }
-      event.preventDefault();
-      if (group === null || !isTaken) return;
-      const { files, hasFolder } = droppedFilesIn(transfer);
-      if (hasFolder) report(t.files.noFolders);
-      else if (files.length === 0) report(t.files.noFile);
-      // Attachments appear above the composer, which is hidden in selection mode.
-      endSelection();
-      attachFiles(files, group);
-      if (groupBelow(event.target) !== null) void selectGroup({ group });
-    }
-    window.addEventListener('dragover', onDragOver);
-    window.addEventListener('dragleave', onDragLeave);
-    window.addEventListener('drop', onDrop);
-    return () => {
-      window.removeEventListener('dragover', onDragOver);
-      window.removeEventListener('dragleave', onDragLeave);
-      window.removeEventListener('drop', onDrop);
-    };
-  }, [attachFiles, endSelection, group, isOwn, isTaken, report, selectGroup, setOver]);
+    event.preventDefault();
+    if (group === null || !isTaken) return;
+    const { files, hasFolder } = droppedFilesIn(transfer);
+    if (hasFolder) report(t.files.noFolders);
+    else if (files.length === 0) report(t.files.noFile);
+    // Attachments appear above the composer, which is hidden in selection mode.
+    endSelection();
+    attachFiles(files, group);
+    if (groupBelow(event.target) !== null) void selectGroup({ group });
+  });
 }
 
 /** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */
 function useOwnDrag(): RefObject<boolean> {
   const isOwn = useRef(false);
-  useEffect(() => {
-    const end = new AbortController();
-    const { signal } = end;
-    const note = ({ type }: Event): void => {
-      isOwn.current = type === 'dragstart';
-    };
-    // The main process runs file drags, so they fire no `dragend` here. Treat the drag as over when the button is
-    // released or the window loses the focus.
-    for (const type of ['dragstart', 'dragend', 'blur']) {
-      window.addEventListener(type, note, { signal });
-    }
-    window.addEventListener('pointermove', (event) => event.buttons === 0 && note(event), {
-      signal,
-    });
-    return () => end.abort();
-  }, []);
+  const note = ({ type }: Event): void => {
+    isOwn.current = type === 'dragstart';
+  };
+  useListener(window, 'dragstart', note);
+  useListener(window, 'dragend', note);
+  // The main process runs file drags, so they fire no `dragend` here. Treat the drag as over when the button is
+  // released or the window loses the focus.
+  useListener(window, 'pointermove', (event) => event.buttons === 0 && note(event));
+  useListener(window, 'blur', note);
   return isOwn;
 }
 
 /** Attaches files to the draft even if they are pasted into the search or a dialog. */
 function usePastes(isTaken: boolean): void {
   const { attachFiles, report } = useActions();
-  useEffect(() => {
-    function onPaste(event: ClipboardEvent): void {
-      const clipboard = event.clipboardData;
-      if (clipboard === null || event.defaultPrevented || !isTaken) return;
-      const { files, hasFolder } = pastedFilesIn(clipboard);
-      if (files.length === 0 && !hasFolder) return;
-      event.preventDefault();
-      if (hasFolder) report(t.files.noFolders);
-      attachFiles(files);
-    }
-    window.addEventListener('paste', onPaste);
-    return () => window.removeEventListener('paste', onPaste);
-  }, [attachFiles, isTaken, report]);
+  useListener(window, 'paste', (event) => {
+    const clipboard = event.clipboardData;
+    if (clipboard === null || event.defaultPrevented || !isTaken) return;
+    const { files, hasFolder } = pastedFilesIn(clipboard);
+    if (files.length === 0 && !hasFolder) return;
+    event.preventDefault();
+    if (hasFolder) report(t.files.noFolders);
+    attachFiles(files);
+  });
 }
 
 /** Inserts dropped text into the composer, wherever it was dropped. */

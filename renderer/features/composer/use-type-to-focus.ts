@@ -1,29 +1,21 @@
 /** Redirects typing outside any input to the composer. */
-import { useEffect } from 'react';
 import type { RefObject } from 'react';
+import { useListener } from '../../hooks/use-listener.ts';
 
 /** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
 export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {
-  useEffect(() => {
-    function onKeyDown(event: KeyboardEvent): void {
-      if (event.defaultPrevented || !isTyping(event) || handlesOwnKeys(event.target)) return;
-      // The character is inserted after this event, into the element that has the focus by then.
-      field.current?.focus();
-    }
-    // A focused button would be activated by the next space. Buttons stay reachable by keyboard.
-    function onMouseDown(event: MouseEvent): void {
-      const button = event.target instanceof Element ? event.target.closest('button') : null;
-      // A drag cannot start if mousedown is prevented.
-      if (button?.closest('[draggable="true"]')) lendFocus();
-      else if (button !== null) event.preventDefault();
-    }
-    window.addEventListener('keydown', onKeyDown);
-    window.addEventListener('mousedown', onMouseDown);
-    return () => {
-      window.removeEventListener('keydown', onKeyDown);
-      window.removeEventListener('mousedown', onMouseDown);
-    };
-  }, [field]);
+  useListener(window, 'keydown', (event) => {
+    if (event.defaultPrevented || !isTyping(event) || handlesOwnKeys(event.target)) return;
+    // The character is inserted after this event, into the element that has the focus by then.
+    field.current?.focus();
+  });
+  // A focused button would be activated by the next space. Buttons stay reachable by keyboard.
+  useListener(window, 'mousedown', (event) => {
+    const button = event.target instanceof Element ? event.target.closest('button') : null;
+    // A drag cannot start if mousedown is prevented.
+    if (button?.closest('[draggable="true"]')) lendFocus();
+    else if (button !== null) event.preventDefault();
+  });
 }
 
 /** Restores the focus once the mouse press has become a click or a drag. */

@@ -4,6 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { totalRowCount } from '../../store/conversation/rows.ts';
 import { authorName, knownAuthorName } from '../../store/selectors.ts';
@@ -36,14 +37,10 @@ const TYPING_MS = 5_000;
 /** Returns a stable function that tells whether the user is typing a message. Sending it ends that. */
 export function useIsTyping(): () => boolean {
   const typed = useRef<{ readonly field: HTMLTextAreaElement; readonly at: number }>(null);
-  useEffect(() => {
-    const onInput = ({ target }: Event): void => {
-      if (target instanceof HTMLTextAreaElement)
-        typed.current = { field: target, at: performance.now() };
-    };
-    document.addEventListener('input', onInput);
-    return () => document.removeEventListener('input', onInput);
-  }, []);
+  useListener(document, 'input', ({ target }) => {
+    if (target instanceof HTMLTextAreaElement)
+      typed.current = { field: target, at: performance.now() };
+  });
   return useCallback(() => {
     const { current } = typed;
     return (

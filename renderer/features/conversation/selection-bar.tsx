@@ -2,6 +2,7 @@
 import { Copy, Forward, Trash2, X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
 import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
@@ -111,18 +112,14 @@ function useFirstBox(): void {
 
 /** Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key. */
 function useKeys({ copy, end }: { readonly copy: () => void; readonly end: () => void }): void {
-  useEffect(() => {
-    function onKeyDown(event: KeyboardEvent): void {
-      const { ctrlKey, key, metaKey, target } = event;
-      if (event.defaultPrevented || !belongsHere(target)) return;
-      const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
-      if (key !== 'Escape' && !isCopy) return;
-      event.preventDefault();
-      if (isCopy) copy();
-      else end();
-    }
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
+  useListener(window, 'keydown', (event) => {
+    const { ctrlKey, key, metaKey, target } = event;
+    if (event.defaultPrevented || !belongsHere(target)) return;
+    const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
+    if (key !== 'Escape' && !isCopy) return;
+    event.preventDefault();
+    if (isCopy) copy();
+    else end();
   });
 }
 

@@ -2,10 +2,10 @@
  * Copies the text selection in the conversation. The DOM holds only the mounted rows, so a selection across messages is
  * built from row data. Within one message the browser's default applies.
  */
-import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { COPIED_LENGTH_MAX } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import type { IpcRequests } from '../../store/requests.ts';
 import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
 import { totalRowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
@@ -24,39 +24,29 @@ export function useCopying(
   const { copyText, loadRows, report } = useActions();
   const status = useChat((state) => state.status);
 
-  useEffect(() => {
-    const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
+  const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
 
-    async function copyLater(span: RowRange): Promise<void> {
-      const rows = await load(conversation, span, loadRows);
-      const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
-      if (!isCopied) report(t.conversation.notCopied);
-    }
+  async function copyLater(span: RowRange): Promise<void> {
+    const rows = await load(conversation, span, loadRows);
+    const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
+    if (!isCopied) report(t.conversation.notCopied);
+  }
 
-    function onCopy(event: ClipboardEvent): void {
-      const span = isInField(event) ? null : selectedIn(list.current, totalRowCount(conversation));
-      if (span === null) return;
-      event.preventDefault();
-      const rows = rowsBetween(conversation, span);
-      if (rows === null) void copyLater(span);
-      else event.clipboardData?.setData('text/plain', inWords(rows));
-    }
+  useListener(document, 'copy', (event) => {
+    const span = isInField(event) ? null : selectedIn(list.current, totalRowCount(conversation));
+    if (span === null) return;
+    event.preventDefault();
+    const rows = rowsBetween(conversation, span);
+    if (rows === null) void copyLater(span);
+    else event.clipboardData?.setData('text/plain', inWords(rows));
+  });
 
-    document.addEventListener('copy', onCopy);
-    return () => document.removeEventListener('copy', onCopy);
-  }, [conversation, copyText, list, loadRows, report, status]);
-
-  useEffect(() => {
-    /** Limits Select All to the conversation. */
-    function keepToList(): void {
-      const selection = document.getSelection();
-      if (list.current === null || selection?.containsNode(list.current) !== true) return;
-      if (document.querySelector('dialog[open]') === null)
-        selection.selectAllChildren(list.current);
-    }
-    document.addEventListener('selectionchange', keepToList);
-    return () => document.removeEventListener('selectionchange', keepToList);
-  }, [list]);
+  // Limits Select All to the conversation.
+  useListener(document, 'selectionchange', () => {
+    const selection = document.getSelection();
+    if (list.current === null || selection?.containsNode(list.current) !== true) return;
+    if (document.querySelector('dialog[open]') === null) selection.selectAllChildren(list.current);
+  });
 }
 
 function isInField({ target }: ClipboardEvent): boolean {

@@ -2,6 +2,7 @@
 import { type EmojiData, EmojiPicker as Picker } from 'frimousse';
 import { type RefObject, use, useEffect, useRef } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { bestEmojiMatch, firstEmoji } from './best-match.ts';
 import { loadEmojis } from './emoji-data.ts';
@@ -84,18 +85,14 @@ function useEarlyEnter(
   data: EmojiData,
   onChoose: (emoji: string) => void,
 ): void {
-  useEffect(() => {
-    function onKeyDown(event: KeyboardEvent): void {
-      const { defaultPrevented, key, target } = event;
-      if (key !== 'Enter' || defaultPrevented || target !== search.current) return;
-      event.preventDefault();
-      const first = firstEmoji(search.current?.value ?? '', data.emojis);
-      if (first !== null) onChoose(first);
-    }
-    // The picker listens on the document, so a listener on the window runs after it.
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [data, onChoose, search]);
+  // The picker listens on the document, so a listener on the window runs after it.
+  useListener(window, 'keydown', (event) => {
+    const { defaultPrevented, key, target } = event;
+    if (key !== 'Enter' || defaultPrevented || target !== search.current) return;
+    event.preventDefault();
+    const first = firstEmoji(search.current?.value ?? '', data.emojis);
+    if (first !== null) onChoose(first);
+  });
 }
 
 /** The picker counts rows and columns from 0, and screen readers from 1. */

@@ -1,8 +1,9 @@
 /** The first question for a user without groups: join with an invite, or create a group. */
 import { MailOpen, Users } from 'lucide-react';
-import { type ComponentProps, useEffect } from 'react';
+import type { ComponentProps } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Field } from '../../ui/field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
@@ -54,12 +55,8 @@ export function StartChoice(
 
 /** Accepts a pasted invite link before its field is shown. */
 function usePastedInvite(onInvite: (invite: string) => void): void {
-  useEffect(() => {
-    function onPaste(event: ClipboardEvent): void {
-      const { invite } = inviteLinkOr(event.clipboardData?.getData('text') ?? '', {});
-      if (invite !== undefined) onInvite(invite);
-    }
-    document.addEventListener('paste', onPaste);
-    return () => document.removeEventListener('paste', onPaste);
-  }, [onInvite]);
+  useListener(document, 'paste', (event) => {
+    const { invite } = inviteLinkOr(event.clipboardData?.getData('text') ?? '', {});
+    if (invite !== undefined) onInvite(invite);
+  });
 }

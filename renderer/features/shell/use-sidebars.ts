@@ -4,6 +4,7 @@
  * screen of its own, and the back gesture leads from the details to the conversation, and from there to the groups.
  */
 import { useEffect, useState } from 'react';
+import { useListener } from '../../hooks/use-listener.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
@@ -65,16 +66,11 @@ export function useSidebars(): Sidebars {
     if (destination !== null) setOver((now) => (isTouch || now === 'groups' ? null : now));
   }, [destination, isTouch]);
 
-  useEffect(() => {
-    if (over === null) return undefined;
-    function onKeyDown(event: KeyboardEvent): void {
-      // An open dialog closes first.
-      const isBehind = document.querySelector('dialog[open]') !== null;
-      if (event.key === 'Escape' && !isBehind) setOver(null);
-    }
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
-  }, [over]);
+  useListener(over === null ? null : window, 'keydown', (event) => {
+    // An open dialog closes first.
+    const isBehind = document.querySelector('dialog[open]') !== null;
+    if (event.key === 'Escape' && !isBehind) setOver(null);
+  });
 
   return {
     closeOverlay: () => setOver(null),
