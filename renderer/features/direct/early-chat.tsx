@@ -1,10 +1,11 @@
 /** The screen of a direct chat while the user awaits admission. It mimics the open chat's screen, which replaces it on admission. */
 import { Ellipsis, EllipsisVertical } from 'lucide-react';
-import { use, useState } from 'react';
+import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -81,17 +82,13 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
 function Question({ chat, group, name: sent }: DirectChatView) {
   const { answerChatInvitation } = useActions();
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
-  const [problem, setProblem] = useState<string | null>(null);
+  const { problem, run } = useCommand();
   const name = sanitizeLine(sent);
   const button = (answer: Args<'answerChatInvitation'>['answer']) => (
     <button
       type="button"
       className={answer === 'accept' ? 'button button-primary' : 'button'}
-      onClick={() =>
-        void answerChatInvitation({ chat, answer }).then((answered) =>
-          setProblem(answered.ok ? null : answered.error.message),
-        )
-      }
+      onClick={() => void run(() => answerChatInvitation({ chat, answer }))}
     >
       {t.direct[answer]}
     </button>

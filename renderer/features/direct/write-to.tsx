@@ -1,10 +1,11 @@
 /** The button on a member's card that opens a direct chat with that member. */
 import { MessageCircle } from 'lucide-react';
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { directObstacle } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import './direct.css';
 
@@ -16,8 +17,7 @@ export function WriteTo(props: {
 }) {
   const { name, onClose, status, who } = props;
   const { unblock, openDirectChat } = useActions();
-  const [refusal, setRefusal] = useState<string | null>(null);
-  const [isBusy, setBusy] = useState(false);
+  const { isBusy, problem, run } = useCommand();
   const noteId = useId();
   const isBlocked = useChat(({ app }) =>
     (app.direct?.blocked ?? []).some(
@@ -33,12 +33,7 @@ export function WriteTo(props: {
   const isTooOld = obstacle === 'too-old' && !isBlocked;
 
   async function write(): Promise<void> {
-    if (isBusy || isTooOld) return;
-    setBusy(true);
-    const shown = await openDirectChat({ who });
-    setBusy(false);
-    if (shown.ok) onClose();
-    else setRefusal(shown.error.message);
+    if (!isTooOld) await run(() => openDirectChat({ who }), onClose);
   }
 
   const note = isTooOld
@@ -57,7 +52,7 @@ export function WriteTo(props: {
         <span>{isBlocked ? t.direct.unblock(name) : t.direct.write(name)}</span>
       </button>
       {note !== false && <p id={noteId}>{note}</p>}
-      {refusal !== null && <p role="alert">{refusal}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </div>
   );
 }

@@ -4,6 +4,7 @@ import type { DescriptionView } from '../../../shared/group-info/views.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
 import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -22,17 +23,12 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const { restrictInfo, run } = useActions();
   const group = useChat(({ app }) => selectedGroup(app));
   const status = useChat((state) => state.status);
-  const [error, setError] = useState<string | null>(null);
+  const { problem, run: change } = useCommand();
   if (group === undefined || status === null) return null;
   const { description, infoRestricted = false, picture } = status;
   const mayEdit = mayEditInfo(status);
   // A chat of two has the other person's name and picture.
   const isDirect = status.direct !== undefined;
-
-  async function restrict(isOn: boolean): Promise<void> {
-    const changed = await restrictInfo({ isOn });
-    setError(changed.ok ? null : changed.error.message);
-  }
 
   return (
     <Dialog title={t.groupInfo.title} onClose={onClose}>
@@ -57,10 +53,10 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
         <ToggleField
           label={t.groupInfo.restrict}
           checked={infoRestricted}
-          onChange={(isOn) => void restrict(isOn)}
+          onChange={(isOn) => void change(() => restrictInfo({ isOn }))}
         />
       )}
-      {error !== null && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       <OlderAppsHint />
     </Dialog>
   );

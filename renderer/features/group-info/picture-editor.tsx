@@ -2,6 +2,7 @@
 import { Camera } from 'lucide-react';
 import { lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -19,12 +20,11 @@ export function PictureEditor({
   const input = useRef<HTMLInputElement>(null);
   const chooser = useRef<HTMLButtonElement>(null);
   const [file, setFile] = useState<File | null>(null);
-  const [error, setError] = useState<string | null>(null);
+  const { problem, run } = useCommand();
 
   async function remove(): Promise<void> {
     chooser.current?.focus();
-    const removed = await setPicture({ of, bytes: null });
-    setError(removed.ok ? null : removed.error.message);
+    await run(() => setPicture({ of, bytes: null }));
   }
 
   return (
@@ -48,7 +48,7 @@ export function PictureEditor({
           {t.pictures.remove}
         </button>
       )}
-      {error !== null && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       {file !== null && (
         <OnDemand onClose={() => setFile(null)}>
           <CropDialog

@@ -36,7 +36,7 @@ function MailboxFirst() {
   return (
     <div className="page-invite">
       <p>{explained}</p>
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       <button type="button" className="button button-primary" onClick={switchOn}>
         {t.invite.create}
       </button>

@@ -1,11 +1,12 @@
 /** The invitees' location for the selected group, and the network settings that it requires. */
 import { useState } from 'react';
 import type { InviteReach, PeerProfile } from '../../../shared/ipc/contract.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { selectedGroup } from '../../store/selectors.ts';
-import { canSwitchMailboxOn, useMailboxCommand } from '../mailbox/use-mailbox.ts';
+import { canSwitchMailboxOn } from '../mailbox/use-mailbox.ts';
 
 /** `self` is the user's identity in that group. */
 export function useInviteLocation(self: PeerProfile) {
@@ -13,7 +14,7 @@ export function useInviteLocation(self: PeerProfile) {
   const known = useChat((state) => storedReach(state, self));
   const switchesMailboxOn = useChat(canSwitchMailboxOn);
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
-  const mailbox = useMailboxCommand();
+  const mailbox = useCommand();
   const [chosen, setChosen] = useState<InviteReach | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');

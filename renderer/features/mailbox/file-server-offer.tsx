@@ -2,11 +2,12 @@
 import { Mailbox } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { canSwitchMailboxOn, mayChooseRelays, useMailboxCommand } from './use-mailbox.ts';
+import { canSwitchMailboxOn, mayChooseRelays } from './use-mailbox.ts';
 import { Banner } from '../shell/banner.tsx';
 
 function isUndecided({ app, status }: ChatState): boolean {
@@ -16,7 +17,7 @@ function isUndecided({ app, status }: ChatState): boolean {
 
 export function FileServerOffer() {
   const { chooseFileServers, switchFileServersOff } = useActions();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, run } = useCommand();
   // Switching the mailbox on probes and picks file servers in the background. If none works, this offer waits until the next visit.
   const isOff = useChat(canSwitchMailboxOn);
   const [wasOff, setWasOff] = useState(false);
@@ -30,7 +31,7 @@ export function FileServerOffer() {
           if (!isBusy) void switchFileServersOff();
         }}
       >
-        {isBusy ? t.mailbox.probing : problem || t.mailbox.files.offer}{' '}
+        {isBusy ? t.mailbox.probing : (problem ?? t.mailbox.files.offer)}{' '}
         <button
           type="button"
           className="link-button"

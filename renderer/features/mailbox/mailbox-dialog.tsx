@@ -5,6 +5,7 @@ import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts'
 import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -100,7 +101,7 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
         />
       )}
       {isBusy && <Probing />}
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
 }
@@ -132,7 +133,7 @@ function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoos
 function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { hasFileServers } = useCapabilities();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, run } = useCommand();
   const choose = (own: string | null): void => void run(() => chooseFileServers({ own }));
   const texts = t.mailbox.files;
   return (
@@ -162,7 +163,7 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
       </div>
       <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />
       {isBusy && <Probing />}
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
 }
@@ -199,7 +200,7 @@ function OwnServers(props: {
 
 function OptOut({ isOut }: { readonly isOut: boolean }) {
   const { stayOutOfMailbox } = useActions();
-  const { problem, run } = useMailboxCommand();
+  const { problem, run } = useCommand();
   return (
     <>
       <ToggleField
@@ -208,7 +209,7 @@ function OptOut({ isOut }: { readonly isOut: boolean }) {
         checked={isOut}
         onChange={(checked) => void run(() => stayOutOfMailbox({ isOut: checked }))}
       />
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
 }

@@ -11,8 +11,8 @@ import {
 } from './use-mailbox.ts';
 import './mailbox.css';
 
-/** `failure`: the error from switching the mailbox on when the user chose “Somewhere else” in that dialog; empty if there was none. */
-export function MailboxInviteHint({ failure }: { readonly failure: string }) {
+/** `failure`: the error from switching the mailbox on when the user chose “Somewhere else” in that dialog; null if there was none. */
+export function MailboxInviteHint({ failure }: { readonly failure: string | null }) {
   const { isBusy, problem, switchOn } = useMailboxCommand();
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
@@ -23,7 +23,7 @@ export function MailboxInviteHint({ failure }: { readonly failure: string }) {
   if (isBusy) return <Probing />;
   return (
     <p className="field-hint" role="status">
-      {problem || failure || explained}{' '}
+      {problem ?? failure ?? explained}{' '}
       <button type="button" className="link-button" onClick={switchOn}>
         {t.mailbox.switchOn}
       </button>

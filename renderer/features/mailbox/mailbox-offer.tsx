@@ -1,11 +1,12 @@
 /** Offers the mailbox to an admin of a group that is reachable over the internet, until the offer is answered. */
 import { Mailbox } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from './use-mailbox.ts';
+import { canSwitchMailboxOn, explainMailbox } from './use-mailbox.ts';
 import { Banner } from '../shell/banner.tsx';
 
 export function isMailboxOffered(state: ChatState): boolean {
@@ -17,13 +18,13 @@ export function isMailboxOffered(state: ChatState): boolean {
 
 export function MailboxOffer() {
   const { chooseRelays, dismissMailboxOffer } = useActions();
-  const { isBusy, problem, run } = useMailboxCommand();
+  const { isBusy, problem, run } = useCommand();
   const explained = useChat(explainMailbox);
   if (!useChat(isMailboxOffered)) return null;
   return (
     <Banner kind="mailbox">
       <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
-        {isBusy ? t.mailbox.probing : problem || `${t.mailbox.offer} ${explained}`}{' '}
+        {isBusy ? t.mailbox.probing : (problem ?? `${t.mailbox.offer} ${explained}`)}{' '}
         <button
           type="button"
           className="link-button"

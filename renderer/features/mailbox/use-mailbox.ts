@@ -1,8 +1,7 @@
 /** The selected group's mailbox: its status, and the commands that change it. */
-import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerError, PeerStatus } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions } from '../../store/store-context.tsx';
@@ -34,21 +33,10 @@ export function adminNames(status: PeerStatus): readonly string[] {
   return [...online, ...offline].filter((person) => person.isAdmin).map(({ name }) => name);
 }
 
-/** Runs one command at a time, which may take seconds if it probes relays. `problem` is empty unless the last failed. */
+/** `useCommand`, with the command that switches the mailbox on. That takes seconds, because it probes relays. */
 export function useMailboxCommand() {
   const { chooseRelays } = useActions();
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
-
-  async function run(command: () => Promise<Result<unknown, PeerError>>): Promise<void> {
-    if (isBusy) return;
-    setBusy(true);
-    setProblem('');
-    const answer = await command();
-    setBusy(false);
-    if (!answer.ok) setProblem(answer.error.message);
-  }
-
+  const { isBusy, problem, run } = useCommand();
   const switchOn = (): void => void run(() => chooseRelays({ own: null }));
   return { isBusy, problem, run, switchOn };
 }

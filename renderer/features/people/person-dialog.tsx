@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { hasTypedIds, seniorNamesakeOf } from '../../../shared/names.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import {
   authorName,
   describeRoute,
@@ -25,16 +26,11 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   const status = useChat((state) => state.status);
   const isVerified = useChat((state) => state.verifiedKeys.includes(who));
   const [removing, setRemoving] = useState<PersonKey | null>(null);
-  const [problem, setProblem] = useState<string | null>(null);
+  const { problem, run } = useCommand();
   const isTouch = useIsTouch();
   const member = personEntryOf(status, who);
   if (status === null || member === undefined || member.removed === true) return null;
   const name = authorName(status, who);
-
-  async function change(isAdmin: boolean): Promise<void> {
-    const changed = await setAdmin({ who, isAdmin });
-    setProblem(changed.ok ? null : changed.error.message);
-  }
 
   if (removing !== null) {
     return (
@@ -62,7 +58,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
             <button
               type="button"
               className="button"
-              onClick={() => void change(member.admin !== true)}
+              onClick={() => void run(() => setAdmin({ who, isAdmin: member.admin !== true }))}
             >
               {member.admin === true ? t.person.dismiss : t.person.appoint}
             </button>

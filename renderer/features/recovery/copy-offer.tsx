@@ -1,26 +1,18 @@
 /** For a copied data folder whose original is running: offers to adopt the copy as another device of the user. */
-import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 
 export function CopiedFolderOffer() {
   const { reopenAsNewDevice } = useActions();
   const { host } = useCapabilities();
-  const [problem, setProblem] = useState<string | null>(null);
+  const { problem, run } = useCommand();
   if (host !== 'desktop') return null;
   return (
     <>
       {problem !== null && <p role="alert">{problem}</p>}
-      <button
-        type="button"
-        className="button"
-        onClick={() =>
-          void reopenAsNewDevice().then((answer) =>
-            setProblem(answer.ok ? null : answer.error.message),
-          )
-        }
-      >
+      <button type="button" className="button" onClick={() => void run(reopenAsNewDevice)}>
         {t.recovery.copy.use}
       </button>
     </>

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -12,21 +13,11 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
   const { keepRecoveryFile, makeRecoveryFile } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const [made, setMade] = useState<NewRecoveryFile | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState<string | null>(null);
+  const { isBusy, problem, run } = useCommand();
   // Discard an unsaved recovery file when the dialog unmounts.
   useEffect(() => () => void keepRecoveryFile({ isKept: false }), [keepRecoveryFile]);
   if (made !== null) return <Words file={made} onClose={onClose} />;
   if (recovery === undefined) return null;
-
-  async function make(): Promise<void> {
-    if (isBusy) return;
-    setBusy(true);
-    const answer = await makeRecoveryFile();
-    setBusy(false);
-    if (answer.ok) setMade(answer.value);
-    else setProblem(answer.error.message);
-  }
 
   const texts = t.recovery;
   const { coverable, file, hasOtherFiles, uncovered } = recovery;
@@ -45,7 +36,7 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
           type="button"
           className="button button-primary"
           aria-disabled={isBusy}
-          onClick={() => void make()}
+          onClick={() => void run(makeRecoveryFile, setMade)}
         >
           {texts.make}
         </button>

@@ -3,6 +3,7 @@ import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -121,14 +122,8 @@ function Confirmation({
 }: Unlocked & { readonly onClose: () => void }) {
   const { restoreFromFile } = useActions();
   const [retires, setRetires] = useState(true);
-  const [problem, setProblem] = useState<string | null>(null);
-
-  async function restore(): Promise<void> {
-    const begun = await restoreFromFile({ file, words, retires });
-    if (begun.ok) onClose();
-    else setProblem(begun.error.message);
-  }
-
+  const { problem, run } = useCommand();
+  const restore = (): void => void run(() => restoreFromFile({ file, words, retires }), onClose);
   const texts = t.recovery.restore;
   return (
     <Dialog title={texts.title} onClose={onClose}>
@@ -147,7 +142,7 @@ function Confirmation({
       </p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        <button type="button" className="button button-primary" onClick={() => void restore()}>
+        <button type="button" className="button button-primary" onClick={restore}>
           {texts.go}
         </button>
       </div>

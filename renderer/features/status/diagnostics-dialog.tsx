@@ -4,6 +4,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { findingDetails, describeFinding } from '../../../shared/diagnostics/finding-text.ts';
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
@@ -126,23 +127,18 @@ function Remedy(props: {
   readonly apply: () => ReturnType<ReturnType<typeof useActions>['listenOnAllInterfaces']>;
   readonly onDone: () => void;
 }) {
-  const [error, setError] = useState('');
-  const [isBusy, setBusy] = useState(false);
-
-  async function apply(): Promise<void> {
-    setBusy(true);
-    const answer = await props.apply();
-    setBusy(false);
-    if (answer.ok) props.onDone();
-    else setError(answer.error.message);
-  }
-
+  const { isBusy, problem, run } = useCommand();
   return (
     <>
-      <button type="button" className="button" disabled={isBusy} onClick={() => void apply()}>
+      <button
+        type="button"
+        className="button"
+        disabled={isBusy}
+        onClick={() => void run(props.apply, props.onDone)}
+      >
         {props.label}
       </button>
-      {error !== '' && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
 }
