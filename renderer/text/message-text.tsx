@@ -14,6 +14,7 @@ import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import { Button } from '../ui/button.tsx';
 import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
 import { lazy } from '../../shared/lazy.ts';
@@ -83,15 +84,9 @@ export const MessageText = memo(function MessageText(props: {
         render,
       )}
       {isLong && (
-        <button
-          ref={button}
-          type="button"
-          className="link-button"
-          aria-expanded={props.unfolded}
-          onClick={props.onToggle}
-        >
+        <Button ref={button} look="link" aria-expanded={props.unfolded} onClick={props.onToggle}>
           {props.unfolded ? t.message.showLess : t.message.showAll(props.text.length)}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Result } from '../../shared/result.ts';
+import { Button } from './button.tsx';
 
 export function ConfirmButtons(props: {
   readonly label: string;
@@ -26,16 +27,10 @@ export function ConfirmButtons(props: {
     <>
       {error !== null && <p role="alert">{error}</p>}
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={props.onCancel ?? onClose}>
-          {cancelLabel}
-        </button>
-        <button
-          type="button"
-          className={isDestructive ? 'button button-alarm' : 'button button-primary'}
-          onClick={() => void confirm()}
-        >
+        <Button onClick={props.onCancel ?? onClose}>{cancelLabel}</Button>
+        <Button look={isDestructive ? 'alarm' : 'primary'} onClick={() => void confirm()}>
           {props.label}
-        </button>
+        </Button>
       </div>
     </>
   );

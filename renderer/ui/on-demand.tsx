@@ -2,6 +2,7 @@
 // oxlint-disable-next-line no-restricted-imports -- the one place for Suspense
 import { createContext, type ReactNode, Suspense, use, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
+import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import './on-demand.css';
@@ -44,9 +45,9 @@ function NotLoaded() {
     <>
       <p role="alert">{t.cards.notLoaded.body}</p>
       <div className="dialog-actions">
-        <button type="button" className="button button-primary" onClick={reload}>
+        <Button look="primary" onClick={reload}>
           {t.cards.notLoaded.again}
-        </button>
+        </Button>
       </div>
     </>
   );

@@ -3,6 +3,7 @@ import './app.css';
 import { FolderOpen, Pause, Play, Save, StepBack, StepForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { usePlaybackKeys } from '../playground/use-keys.ts';
@@ -143,31 +144,21 @@ function Controls(props: { readonly live: InspectorSession; readonly isRecording
   const time = texts.seconds(at - since);
   return (
     <footer className="controls">
-      <button
-        type="button"
-        className="button"
-        aria-keyshortcuts="ArrowLeft"
-        onClick={() => live.step(-1)}
-      >
+      <Button aria-keyshortcuts="ArrowLeft" onClick={() => live.step(-1)}>
         <StepBack aria-hidden /> {texts.stepBack}
-      </button>
-      <button
-        type="button"
-        className="button button-primary play"
+      </Button>
+      <Button
+        look="primary"
+        className="play"
         aria-keyshortcuts="Space"
         onClick={() => live.toggle()}
       >
         {isFollowing ? <Pause aria-hidden /> : <Play aria-hidden />}
         {isFollowing ? texts.pause : isRecording ? texts.play : texts.live.follow}
-      </button>
-      <button
-        type="button"
-        className="button"
-        aria-keyshortcuts="ArrowRight"
-        onClick={() => live.step(1)}
-      >
+      </Button>
+      <Button aria-keyshortcuts="ArrowRight" onClick={() => live.step(1)}>
         {texts.stepOn} <StepForward aria-hidden />
-      </button>
+      </Button>
       <input
         type="range"
         className="time"

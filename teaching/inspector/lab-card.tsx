@@ -1,6 +1,7 @@
 /** The control card of the lab, a local group of real peers to experiment on: an introduction, adding peers, and scenarios to play. */
 import '../playground/lesson-card.css';
 import './lab-card.css';
+import { Button } from '../../renderer/ui/button.tsx';
 import { texts } from '../i18n/index.ts';
 import { type LabAction, LAB_PEERS_MAX, SCENARIOS } from '../../shared/ipc/inspector.ts';
 
@@ -18,25 +19,18 @@ export function LabCard(props: {
       <p>{lab.text}</p>
       <div className="lab-stories">
         {SCENARIOS.map((scenario) => (
-          <button
+          <Button
             key={scenario}
-            type="button"
-            className="button"
             title={lab.hints[scenario]}
             disabled={scenario === 'late-joiner' && isFull}
             onClick={() => onAct({ kind: 'play', scenario })}
           >
             {lab.scenarios[scenario]}
-          </button>
+          </Button>
         ))}
-        <button
-          type="button"
-          className="button"
-          disabled={isFull}
-          onClick={() => onAct({ kind: 'join' })}
-        >
+        <Button disabled={isFull} onClick={() => onAct({ kind: 'join' })}>
           {texts.free.join}
-        </button>
+        </Button>
       </div>
     </section>
   );

@@ -1,4 +1,5 @@
 /** The caption that explains one frame and offers to drop it. */
+import { Button } from '../../renderer/ui/button.tsx';
 import type { TracedFrame } from '../../shared/trace/timeline.ts';
 import type { PlaygroundState } from './run/session.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
@@ -34,9 +35,9 @@ export function FrameCaption(props: {
   return (
     <FrameExplanation frame={frame} nameOf={nameOf}>
       {frame.end?.fate !== 'lost' && !isRecorded && (
-        <button type="button" className="button" onClick={() => session.lose(frame.number)}>
+        <Button onClick={() => session.lose(frame.number)}>
           {isOver ? texts.loseInPast : texts.lose}
-        </button>
+        </Button>
       )}
     </FrameExplanation>
   );

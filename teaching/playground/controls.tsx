@@ -1,6 +1,7 @@
 /** Playback controls: play, step, seek and speed. */
 import './controls.css';
 import { Pause, Play, SkipBack, StepBack, StepForward, Undo2 } from 'lucide-react';
+import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { SPEEDS } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
@@ -30,31 +31,21 @@ export function StepButtons() {
         aria-keyshortcuts="Home"
         onClick={() => session.go(0)}
       />
-      <button
-        type="button"
-        className="button"
-        aria-keyshortcuts="ArrowLeft"
-        onClick={() => session.stepBack()}
-      >
+      <Button aria-keyshortcuts="ArrowLeft" onClick={() => session.stepBack()}>
         <StepBack aria-hidden /> <span>{texts.stepBack}</span>
-      </button>
-      <button
-        type="button"
-        className="button button-primary play"
+      </Button>
+      <Button
+        look="primary"
+        className="play"
         aria-keyshortcuts="Space"
         onClick={() => session.toggle()}
       >
         {isPlaying ? <Pause aria-hidden /> : <Play aria-hidden />}
         {isPlaying ? texts.pause : texts.play}
-      </button>
-      <button
-        type="button"
-        className="button"
-        aria-keyshortcuts="ArrowRight"
-        onClick={() => session.stepOn()}
-      >
+      </Button>
+      <Button aria-keyshortcuts="ArrowRight" onClick={() => session.stepOn()}>
         <span>{texts.stepOn}</span> <StepForward aria-hidden />
-      </button>
+      </Button>
       <IconButton
         label={texts.undo}
         size={24}

@@ -1,4 +1,5 @@
 /** The free play card: the number of peers, and some puzzles. */
+import { Button } from '../../renderer/ui/button.tsx';
 import { freeRun } from './run/session.ts';
 import { PLAYGROUND_PEERS_MAX } from './run/share.ts';
 import { texts } from '../i18n/index.ts';
@@ -29,14 +30,9 @@ export function FreePlayCard() {
             ))}
           </select>
         </label>
-        <button
-          type="button"
-          className="button"
-          disabled={isFull}
-          onClick={() => session.addPeer()}
-        >
+        <Button disabled={isFull} onClick={() => session.addPeer()}>
           {free.join}
-        </button>
+        </Button>
       </div>
       <details>
         <summary>{free.riddles}</summary>

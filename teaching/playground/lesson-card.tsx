@@ -1,6 +1,7 @@
 /** One lesson of the tour: an introduction, actions to try, and a question that the run answers. */
 import './lesson-card.css';
 import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
+import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
@@ -55,14 +56,13 @@ export function TryButton(props: {
     (view) => attempt.kind === 'do' || frameToDrop(attempt, view) !== undefined,
   );
   return (
-    <button
-      type="button"
-      className={isNext ? 'button button-primary' : 'button'}
+    <Button
+      look={isNext ? 'primary' : 'plain'}
       disabled={!isPossible}
       onClick={() => session.attempt(attempt)}
     >
       {words}
-    </button>
+    </Button>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The form for sending a message as a peer. It is prefilled with a suggestion, so Enter is enough. */
 import { useLayoutEffect, useRef } from 'react';
+import { Button } from '../../renderer/ui/button.tsx';
 import { texts } from '../i18n/index.ts';
 import type { PeerDraft } from './use-draft.ts';
 
@@ -44,15 +45,15 @@ export function PeerMessageForm(props: {
         value={text}
         onChange={(event) => draft.setText(event.target.value)}
       />
-      <button
+      <Button
         type="submit"
-        className="button button-primary"
+        look="primary"
         disabled={!canSend}
         // Safari does not focus a button on press, so the form would lose the focus and close before the click.
         onMouseDown={(event) => event.preventDefault()}
       >
         {texts.send}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -2,6 +2,7 @@
 import { Archive } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import {
   type AttachmentStateProps,
   DownloadButton,
@@ -28,14 +29,12 @@ export function ArchiveCard(props: AttachmentStateProps & { readonly title: stri
         </span>
       </div>
       {isDownloaded(state) && (
-        <button
-          type="button"
-          className="button"
+        <Button
           tabIndex={isTabbable ? 0 : -1}
           onClick={() => openDialog({ kind: 'archive', message })}
         >
           {t.archive.read}
-        </button>
+        </Button>
       )}
       {state !== undefined && !isDownloaded(state) && <DownloadButton {...props} state={state} />}
       <span className="file-note">{t.archive.unsigned}</span>

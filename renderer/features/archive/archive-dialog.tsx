@@ -10,6 +10,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -79,9 +80,7 @@ function Contents(props: {
         }
       />
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={() => void saveFileOf(message)}>
-          {t.files.save}
-        </button>
+        <Button onClick={() => void saveFileOf(message)}>{t.files.save}</Button>
       </div>
     </>
   );

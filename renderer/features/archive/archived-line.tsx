@@ -8,6 +8,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { matchSearchTerms, type ParsedSearch } from '../../../shared/view/search-text.ts';
 import { BrowserLink, foldText } from '../../text/message-text.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { Button } from '../../ui/button.tsx';
 import { formatLocal } from './describe.ts';
 import './archive.css';
 
@@ -44,9 +45,9 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
             <TextWithSpoilers text={shown} render={(run) => withLinks(run, search)} />
           </p>
           {shown !== text && (
-            <button type="button" className="link-button" onClick={() => setIsUnfolded(true)}>
+            <Button look="link" onClick={() => setIsUnfolded(true)}>
               {t.message.showAll(text.length)}
-            </button>
+            </Button>
           )}
         </div>
         <time>{formatLocal(time, 'time')}</time>

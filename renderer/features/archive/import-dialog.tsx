@@ -8,6 +8,7 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
@@ -28,13 +29,9 @@ export function ImportDialog(props: {
   const [chosen, setChosen] = useState(props.file ? { file: props.file, turn: 0 } : null);
   const input = useRef<HTMLInputElement>(null);
   const chooser = (
-    <button
-      type="button"
-      className={chosen === null ? 'button button-primary' : 'button'}
-      onClick={() => input.current?.click()}
-    >
+    <Button look={chosen === null ? 'primary' : 'plain'} onClick={() => input.current?.click()}>
       {chosen === null ? t.importing.choose : t.importing.chooseAnother}
-    </button>
+    </Button>
   );
   return (
     <Dialog title={t.importing.title} onClose={onClose}>

@@ -12,6 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ArchivedLine } from './archived-line.tsx';
@@ -64,14 +65,13 @@ export function ImportPreview(props: {
       {state === 'too-large' && <FieldError message={describeRefusal({ kind: state })} />}
       <div className="dialog-actions">
         {props.chooser}
-        <button
-          type="button"
-          className="button button-primary"
+        <Button
+          look="primary"
           disabled={chosen === undefined || state !== 'asking'}
           onClick={() => chosen && void share(chosen)}
         >
           {t.importing.share}
-        </button>
+        </Button>
       </div>
     </>
   );

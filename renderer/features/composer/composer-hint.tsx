@@ -1,6 +1,7 @@
 /** A dismissible note above the composer. */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import './composer-hint.css';
 
@@ -17,9 +18,9 @@ export function ComposerHint(props: {
       <Icon size={16} aria-hidden />
       <p>{props.children}</p>
       {action !== undefined && (
-        <button type="button" className="quiet-button composer-hint-action" onClick={action.run}>
+        <Button look="quiet" className="composer-hint-action" onClick={action.run}>
           {action.label}
-        </button>
+        </Button>
       )}
       <DismissButton onClick={props.onClose} />
     </div>

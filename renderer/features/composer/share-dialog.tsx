@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
@@ -58,10 +59,9 @@ export function ShareDialog({ files, onClose, text }: Props) {
       <p>{groups.length === 0 ? t.sharing.noGroup : t.sharing.notYet}</p>
       <div className="share-groups">
         {groups.map((group) => (
-          <button
+          <Button
             key={group.ref}
-            type="button"
-            className="quiet-button"
+            look="quiet"
             onClick={() => {
               setChosen(group.ref);
               void selectGroup({ group: group.ref });
@@ -69,7 +69,7 @@ export function ShareDialog({ files, onClose, text }: Props) {
           >
             <GroupAvatar group={group} size="small" />
             <bdi>{sanitizeLine(group.name)}</bdi>
-          </button>
+          </Button>
         ))}
       </div>
     </Dialog>

@@ -3,6 +3,7 @@ import { Mic, SendHorizontal, Square, Trash2 } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
 import { LEVELS_A_SECOND, Recording } from '../media/audio/recording.ts';
@@ -153,16 +154,15 @@ export function DiscardedRecording({ refocus }: { readonly refocus: () => void }
   return (
     <ComposerHint Icon={Trash2} onClose={end}>
       {t.voice.discarded}{' '}
-      <button
-        type="button"
-        className="link-button"
+      <Button
+        look="link"
         onClick={() => {
           keepRecording(recorded);
           end();
         }}
       >
         {t.voice.undo}
-      </button>
+      </Button>
     </ComposerHint>
   );
 }

@@ -6,6 +6,7 @@ import type { ConversationState } from '../../store/conversation/conversation.ts
 import { rowAt, totalRowCount } from '../../store/conversation/rows.ts';
 import { groupTitle } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 
 /**
  * More notes than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
@@ -37,14 +38,10 @@ export function EmptyConversation(props: {
     <div className="list-empty">
       <h2>{texts.title}</h2>
       <p>{texts.body}</p>
-      <button
-        type="button"
-        className={hasOthers ? 'button' : 'button button-primary'}
-        onClick={props.onInvite}
-      >
+      <Button look={hasOthers ? 'plain' : 'primary'} onClick={props.onInvite}>
         <UserPlus size={16} aria-hidden />
         {t.invite.title}
-      </button>
+      </Button>
     </div>
   );
 }

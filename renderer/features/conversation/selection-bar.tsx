@@ -8,6 +8,7 @@ import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { otherGroups } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { DeletionDialog } from '../message/deletion-dialog.tsx';
@@ -86,16 +87,10 @@ function Act(props: {
 }) {
   const { children, hint, isPossible, onClick, label } = props;
   return (
-    <button
-      type="button"
-      className="button"
-      title={hint ?? label}
-      disabled={!isPossible}
-      onClick={onClick}
-    >
+    <Button title={hint ?? label} disabled={!isPossible} onClick={onClick}>
       {children}
       <span className="choice-words">{label}</span>
-    </button>
+    </Button>
   );
 }
 

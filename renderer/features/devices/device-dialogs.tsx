@@ -2,6 +2,7 @@
 import { lazy, useEffect, useEffectEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 
 const DevicesDialog = lazy(async () => ({
@@ -54,9 +55,7 @@ export function DevicesSetting() {
     <fieldset className="settings-part">
       <legend className="section-title">{t.devices.title}</legend>
       <p className="field-hint">{t.devices.about}</p>
-      <button type="button" className="button" onClick={() => openDialog({ kind: 'devices' })}>
-        {t.devices.open}
-      </button>
+      <Button onClick={() => openDialog({ kind: 'devices' })}>{t.devices.open}</Button>
     </fieldset>
   );
 }

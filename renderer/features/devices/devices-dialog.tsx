@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DeviceKind, DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { RecoverySection } from '../recovery/recovery-section.tsx';
@@ -55,9 +56,7 @@ function Overview(props: {
     return (
       <div className="dialog-note" role="status">
         <p>{t.devices.move.waiting(handingOver.map(sanitizeLine))}</p>
-        <button type="button" className="button" onClick={() => void retireSelf({ isOn: false })}>
-          {t.devices.move.stop}
-        </button>
+        <Button onClick={() => void retireSelf({ isOn: false })}>{t.devices.move.stop}</Button>
       </div>
     );
   }
@@ -66,16 +65,14 @@ function Overview(props: {
       {withheld.length > 0 && (
         <div className="dialog-note">
           <p>{t.devices.withheld(withheld.map(sanitizeLine))}</p>
-          <button type="button" className="button" onClick={() => void shareGroups()}>
-            {t.devices.request.shareYes}
-          </button>
+          <Button onClick={() => void shareGroups()}>{t.devices.request.shareYes}</Button>
         </div>
       )}
       <LinkButtons routes={props.devices.routes} />
       {self !== undefined && others.some(({ kind }) => kind === 'computer') && (
-        <button type="button" className="quiet-button" onClick={() => props.onRetire(self.id)}>
+        <Button look="quiet" onClick={() => props.onRetire(self.id)}>
           {t.devices.move.button}
-        </button>
+        </Button>
       )}
     </>
   );
@@ -91,23 +88,15 @@ function LinkButtons({ routes }: Pick<DevicesView, 'routes'>) {
   return (
     <div className="device-links">
       {forPhone !== undefined && (
-        <button
-          type="button"
-          className="button"
-          onClick={() => void offerPairingLink({ route: forPhone })}
-        >
+        <Button onClick={() => void offerPairingLink({ route: forPhone })}>
           <Smartphone size={18} aria-hidden />
           {t.devices.addPhone}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="button"
-        onClick={() => void offerPairingLink({ route: 'computer' })}
-      >
+      <Button onClick={() => void offerPairingLink({ route: 'computer' })}>
         <Laptop size={18} aria-hidden />
         {t.devices.linkComputer}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -127,14 +116,13 @@ function DeviceRow(props: { readonly device: DeviceView; readonly onRetire: () =
         </p>
         <p className="field-hint">{deviceFacts(device)}</p>
       </div>
-      <button
-        type="button"
-        className="quiet-button"
+      <Button
+        look="quiet"
         aria-label={device.isSelf ? undefined : t.devices.retire.label(name)}
         onClick={device.isSelf ? () => setRenaming(true) : props.onRetire}
       >
         {device.isSelf ? t.devices.rename : t.devices.retire.button}
-      </button>
+      </Button>
     </li>
   );
 }
@@ -152,9 +140,7 @@ function RenameRow(props: { readonly name: string; readonly onDone: () => void }
     <li>
       <form className="device-rename" onSubmit={save}>
         <Field label={t.devices.name} value={name} inputRef={setField} onChange={setName} />
-        <button type="submit" className="button">
-          {t.devices.save}
-        </button>
+        <Button type="submit">{t.devices.save}</Button>
       </form>
     </li>
   );

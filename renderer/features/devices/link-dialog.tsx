@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { LinkNumber, Progress } from './device-parts.tsx';
@@ -52,12 +53,10 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className="dialog-actions">
-          <button type="button" className="button" onClick={() => openDialog({ kind: 'restore' })}>
-            {t.recovery.restore.door}
-          </button>
-          <button type="submit" className="button button-primary" disabled={link.trim() === ''}>
+          <Button onClick={() => openDialog({ kind: 'restore' })}>{t.recovery.restore.door}</Button>
+          <Button type="submit" look="primary" disabled={link.trim() === ''}>
             {texts.next}
-          </button>
+          </Button>
         </div>
       </form>
     </Dialog>
@@ -73,9 +72,7 @@ function Step({ onEnd, request }: StepProps) {
   const texts = t.devices.request;
   const end = (label: string) => (
     <div className="dialog-actions">
-      <button type="button" className="button" onClick={onEnd}>
-        {label}
-      </button>
+      <Button onClick={onEnd}>{label}</Button>
     </div>
   );
   switch (request.kind) {
@@ -120,12 +117,8 @@ function Question(props: { readonly usesInternet: boolean; readonly onEnd: () =>
       <Field label={t.devices.name} hint={t.devices.nameHint} value={name} onChange={setName} />
       {props.usesInternet && <p className="field-hint">{texts.internet}</p>}
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={props.onEnd}>
-          {texts.no}
-        </button>
-        <button type="button" className="button" onClick={() => void acceptDeviceLink({ name })}>
-          {texts.yes}
-        </button>
+        <Button onClick={props.onEnd}>{texts.no}</Button>
+        <Button onClick={() => void acceptDeviceLink({ name })}>{texts.yes}</Button>
       </div>
     </>
   );
@@ -140,12 +133,8 @@ function Sharing({ onEnd }: { readonly onEnd: () => void }) {
       <p>{texts.share((withheld ?? []).map(sanitizeLine))}</p>
       <p className="field-hint">{texts.shareHint}</p>
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={onEnd}>
-          {texts.shareNo}
-        </button>
-        <button type="button" className="button" onClick={() => void shareGroups()}>
-          {texts.shareYes}
-        </button>
+        <Button onClick={onEnd}>{texts.shareNo}</Button>
+        <Button onClick={() => void shareGroups()}>{texts.shareYes}</Button>
       </div>
     </>
   );

@@ -6,6 +6,7 @@ import type { DeviceId, DevicesView, LinkOfferView } from '../../../shared/ipc/d
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -48,13 +49,9 @@ function Predecessors({
   return silent.map((device) => (
     <div key={device.id} className="dialog-note">
       <p>{t.devices.offer.replaces(deviceName(device))}</p>
-      <button
-        type="button"
-        className="button"
-        onClick={() => void endDeviceLink().then(() => onRetire(device.id))}
-      >
+      <Button onClick={() => void endDeviceLink().then(() => onRetire(device.id))}>
         {t.devices.retire.label(deviceName(device))}
-      </button>
+      </Button>
     </div>
   ));
 }
@@ -62,11 +59,7 @@ function Predecessors({
 function Step({ devices, offer, onRetire }: OfferProps) {
   const { confirmDevice, endDeviceLink, offerPairingLink } = useActions();
   const texts = t.devices.offer;
-  const end = (label: string) => (
-    <button type="button" className="button" onClick={() => void endDeviceLink()}>
-      {label}
-    </button>
-  );
+  const end = (label: string) => <Button onClick={() => void endDeviceLink()}>{label}</Button>;
   switch (offer.kind) {
     case 'preparing':
       return <Progress words={texts.preparing} />;
@@ -86,13 +79,9 @@ function Step({ devices, offer, onRetire }: OfferProps) {
           <LinkNumber number={number} />
           <div className="dialog-actions">
             {end(texts.no)}
-            <button
-              type="button"
-              className="button button-soft"
-              onClick={() => void confirmDevice({ number })}
-            >
+            <Button look="soft" onClick={() => void confirmDevice({ number })}>
               {texts.yes}
-            </button>
+            </Button>
           </div>
         </>
       );
@@ -115,13 +104,9 @@ function Step({ devices, offer, onRetire }: OfferProps) {
           <p role="alert">{offer.message}</p>
           <div className="dialog-actions">
             {end(t.common.cancel)}
-            <button
-              type="button"
-              className="button button-primary"
-              onClick={() => void offerPairingLink({ route: offer.route })}
-            >
+            <Button look="primary" onClick={() => void offerPairingLink({ route: offer.route })}>
               {texts.again}
-            </button>
+            </Button>
           </div>
         </>
       );
@@ -167,13 +152,9 @@ function LinkToCopy({ link }: { readonly link: string }) {
         value={link}
         onFocus={({ target }) => target.select()}
       />
-      <button
-        type="button"
-        className="button button-primary"
-        onClick={() => void copyText({ text: link }).then(setCopied)}
-      >
+      <Button look="primary" onClick={() => void copyText({ text: link }).then(setCopied)}>
         {isCopied ? t.common.copied : texts.copy}
-      </button>
+      </Button>
     </>
   );
 }

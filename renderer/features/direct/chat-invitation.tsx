@@ -8,6 +8,7 @@ import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { Avatar } from '../../ui/avatar.tsx';
+import { Button } from '../../ui/button.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { Banner } from '../shell/banner.tsx';
 import './direct.css';
@@ -25,13 +26,9 @@ export function ChatInvitation() {
       <div className="notice notice-news chat-invitation">
         <MessageCircle size={16} aria-hidden />
         <p role="status">{t.direct.wantsToWrite(sanitizeLine(invitation.name))}</p>
-        <button
-          type="button"
-          className="button"
-          onClick={() => void selectGroup({ group: invitation.chat })}
-        >
+        <Button onClick={() => void selectGroup({ group: invitation.chat })}>
           {t.direct.show}
-        </button>
+        </Button>
       </div>
     </Banner>
   );

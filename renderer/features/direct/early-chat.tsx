@@ -9,6 +9,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
@@ -85,13 +86,12 @@ function Question({ chat, group, name: sent }: DirectChatView) {
   const { problem, run } = useCommand();
   const name = sanitizeLine(sent);
   const button = (answer: Args<'answerChatInvitation'>['answer']) => (
-    <button
-      type="button"
-      className={answer === 'accept' ? 'button button-primary' : 'button'}
+    <Button
+      look={answer === 'accept' ? 'primary' : 'plain'}
       onClick={() => void run(() => answerChatInvitation({ chat, answer }))}
     >
       {t.direct[answer]}
-    </button>
+    </Button>
   );
   return (
     <section className="chat-question" aria-label={t.direct.wantsToWrite(name)}>

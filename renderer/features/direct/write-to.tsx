@@ -7,6 +7,7 @@ import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import './direct.css';
 
 export function WriteTo(props: {
@@ -41,16 +42,15 @@ export function WriteTo(props: {
     : isBlocked && t.direct.isBlocked(name);
   return (
     <div className="write-to">
-      <button
-        type="button"
-        className={isBlocked || isTooOld ? 'button' : 'button button-primary'}
+      <Button
+        look={isBlocked || isTooOld ? 'plain' : 'primary'}
         aria-disabled={isBusy || isTooOld}
         aria-describedby={note === false ? undefined : noteId}
         onClick={() => void (isBlocked ? unblock({ who }) : write())}
       >
         <MessageCircle size={16} aria-hidden />
         <span>{isBlocked ? t.direct.unblock(name) : t.direct.write(name)}</span>
-      </button>
+      </Button>
       {note !== false && <p id={noteId}>{note}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
     </div>

@@ -7,6 +7,7 @@ import type { FileState, MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
@@ -175,10 +176,10 @@ export function DownloadButton({ isTabbable, message, state: { isWanted, size } 
   const change = (): void => void fetchFile({ message, isOn: !isWanted });
   if (!isWanted) {
     return (
-      <button {...common} className="button" onClick={change}>
+      <Button {...common} onClick={change}>
         <ArrowDownToLine size={16} aria-hidden />
         {t.files.fetch(size)}
-      </button>
+      </Button>
     );
   }
   return <IconButton {...common} Icon={X} size={16} label={t.files.stop} onClick={change} />;

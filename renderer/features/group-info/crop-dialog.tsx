@@ -4,6 +4,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { decodePictureFile } from '../../store/files/file-metadata.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { type Crop, ZOOM_MAX, centredCrop, squareOf, zoomedCrop } from './crop.ts';
 import { useCropGestures } from './use-crop-gestures.ts';
@@ -95,17 +96,10 @@ function Cropper({
       </p>
       {error !== null && <p role="alert">{error}</p>}
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={onClose}>
-          {t.common.cancel}
-        </button>
-        <button
-          type="button"
-          className="button button-primary"
-          disabled={isSaving}
-          onClick={() => void save()}
-        >
+        <Button onClick={onClose}>{t.common.cancel}</Button>
+        <Button look="primary" disabled={isSaving} onClick={() => void save()}>
           {t.common.save}
-        </button>
+        </Button>
       </div>
     </>
   );

@@ -4,6 +4,7 @@ import { DESCRIPTION_LENGTH_MAX } from '../../../shared/group-info/limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import './dialogs.css';
 
@@ -70,17 +71,10 @@ export function DescriptionForm(props: {
       </p>
       <FieldError message={error} />
       <div className="dialog-actions">
-        <button type="button" className="button" onClick={() => onChange(undefined)}>
-          {t.common.cancel}
-        </button>
-        <button
-          type="button"
-          className="button button-primary"
-          disabled={left < 0}
-          onClick={() => void save()}
-        >
+        <Button onClick={() => onChange(undefined)}>{t.common.cancel}</Button>
+        <Button look="primary" disabled={left < 0} onClick={() => void save()}>
           {t.common.save}
-        </button>
+        </Button>
       </div>
     </div>
   );

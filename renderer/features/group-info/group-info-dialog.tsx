@@ -10,6 +10,7 @@ import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
@@ -39,9 +40,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
         <div className="portrait-actions">
           {mayEdit && !isDirect && <PictureEditor of="group" hasPicture={picture !== undefined} />}
           {canSendToGroup(status) && !isDirect && (
-            <button type="button" className="button" onClick={() => run('name-group')}>
-              {t.group.rename}
-            </button>
+            <Button onClick={() => run('name-group')}>{t.group.rename}</Button>
           )}
         </div>
       </div>
@@ -99,13 +98,9 @@ function Description(props: {
             </>
           )}
           {mayEdit && (
-            <button
-              type="button"
-              className="button"
-              onClick={() => change(description?.text ?? '')}
-            >
+            <Button onClick={() => change(description?.text ?? '')}>
               {description ? t.groupInfo.editDescription : t.groupInfo.addDescription}
-            </button>
+            </Button>
           )}
         </>
       )}

@@ -4,6 +4,7 @@ import type { PersonKey } from '../../../shared/model.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
 import { canSendToGroup, isSelf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { MemberAvatar } from './avatars.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
@@ -22,9 +23,7 @@ export function MemberPortrait({ who }: { readonly who: PersonKey }) {
         {isOwn && (
           <div className="portrait-actions">
             <PictureEditor of="self" hasPicture={picture !== undefined} />
-            <button type="button" className="button" onClick={() => run('name-self')}>
-              {t.pictures.changeName}
-            </button>
+            <Button onClick={() => run('name-self')}>{t.pictures.changeName}</Button>
           </div>
         )}
       </div>

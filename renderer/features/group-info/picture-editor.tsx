@@ -4,6 +4,7 @@ import { lazy, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 
@@ -34,20 +35,11 @@ export function PictureEditor({
         accept="image/*,.heic,.heif"
         onFiles={([picked]) => setFile(picked ?? null)}
       />
-      <button
-        ref={chooser}
-        type="button"
-        className="button button-soft"
-        onClick={() => input.current?.click()}
-      >
+      <Button ref={chooser} look="soft" onClick={() => input.current?.click()}>
         <Camera size={16} aria-hidden />
         {hasPicture ? t.pictures.change : t.pictures.add}
-      </button>
-      {hasPicture && (
-        <button type="button" className="button" onClick={() => void remove()}>
-          {t.pictures.remove}
-        </button>
-      )}
+      </Button>
+      {hasPicture && <Button onClick={() => void remove()}>{t.pictures.remove}</Button>}
       {problem !== null && <p role="alert">{problem}</p>}
       {file !== null && (
         <OnDemand onClose={() => setFile(null)}>

@@ -5,6 +5,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { mayEditInfo, pinOf } from '../../store/group-info.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 import { useMessage } from '../message/quote.tsx';
 
@@ -42,12 +43,8 @@ export function ShowPinned({ message }: { readonly message: MessageId }) {
   const { goToMessage } = useActions();
   if (useMessage(message)?.content.kind !== 'text') return null;
   return (
-    <button
-      type="button"
-      className="link-button row-show-pinned"
-      onClick={() => goToMessage(message)}
-    >
+    <Button look="link" className="row-show-pinned" onClick={() => goToMessage(message)}>
       {t.pins.show}
-    </button>
+    </Button>
   );
 }

@@ -8,6 +8,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { MemberAvatar } from './avatars.tsx';
@@ -77,15 +78,11 @@ function PinnedMessage({ onShown, pin }: { readonly pin: PinView; readonly onSho
         <span className="info-small" title={formatFull(at)}>
           {t.pins.by(authorName(status, by))}
         </span>
-        {mayEditInfo(status) && (
-          <button type="button" className="button" onClick={unpin}>
-            {t.pins.unpin}
-          </button>
-        )}
+        {mayEditInfo(status) && <Button onClick={unpin}>{t.pins.unpin}</Button>}
         {row && (
-          <button type="button" className="button button-soft" onClick={show}>
+          <Button look="soft" onClick={show}>
             {t.pins.show}
-          </button>
+          </Button>
         )}
       </div>
     </li>

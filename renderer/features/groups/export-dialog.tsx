@@ -5,6 +5,7 @@ import type { ExportFormat, GroupCard } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { FieldError } from '../../ui/field-error.tsx';
@@ -63,23 +64,14 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
       {state.kind === 'failed' && <FieldError message={state.message} />}
       <div className="dialog-actions">
         {state.kind === 'saved' ? (
-          <button type="button" className="button" onClick={() => void showExportInFolder()}>
-            {t.export.showInFolder}
-          </button>
+          <Button onClick={() => void showExportInFolder()}>{t.export.showInFolder}</Button>
         ) : (
-          <button type="button" className="button" onClick={onClose}>
-            {t.common.close}
-          </button>
+          <Button onClick={onClose}>{t.common.close}</Button>
         )}
-        <button
-          type="button"
-          className="button button-primary"
-          disabled={isWriting}
-          onClick={() => void save()}
-        >
+        <Button look="primary" disabled={isWriting} onClick={() => void save()}>
           {isWriting && <LoaderCircle className="spinner" size={16} aria-hidden />}
           {t.export.save}
-        </button>
+        </Button>
       </div>
     </Dialog>
   );

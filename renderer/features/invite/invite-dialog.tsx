@@ -12,6 +12,7 @@ import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
@@ -123,13 +124,7 @@ function Invitation({
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
         {reach === 'elsewhere' && <JoinByAddress />}
         <div className="invite-others">
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog({ kind: 'diagnostics' })}
-          >
-            {t.diagnostics.title}
-          </button>
+          <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>
         </div>
       </InviteOptions>
     </>
@@ -150,13 +145,9 @@ export function InviteOptions(props: {
       {own === null && isMaking && <InviteInProgress reach={reach} />}
       {problem !== null && <p role="alert">{problem}</p>}
       {own === null && !isMaking && (
-        <button
-          type="button"
-          className="button button-primary"
-          onClick={() => void make(defaultInviteTerms())}
-        >
+        <Button look="primary" onClick={() => void make(defaultInviteTerms())}>
           {t.invite.renew}
-        </button>
+        </Button>
       )}
       <details className="invites">
         <summary>{t.invite.more}</summary>
@@ -225,9 +216,8 @@ function CopyButton(props: {
   const { copied, copy, done } = useInvitationCopy(link);
   return (
     <div className="invite-link invite-action">
-      <button
-        type="button"
-        className={worksRemotely ? 'button button-primary' : 'button'}
+      <Button
+        look={worksRemotely ? 'primary' : 'plain'}
         onClick={() => {
           onCopy();
           void copy();
@@ -235,7 +225,7 @@ function CopyButton(props: {
       >
         {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
         {t.invite.copy}
-      </button>
+      </Button>
       <p className="invite-copied" role="status">
         {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopied}

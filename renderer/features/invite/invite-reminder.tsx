@@ -5,6 +5,7 @@ import type { PeerStatus } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
+import { Button } from '../../ui/button.tsx';
 import { describeTerms } from './invite-terms.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useOpenInvites } from './use-invites.ts';
@@ -18,10 +19,10 @@ export function InviteReminder({ status }: { readonly status: PeerStatus }) {
   return (
     <section className="open-invitation" aria-label={t.invite.yours}>
       <p>{t.invite.isOpen(describeTerms(own, now).time)}</p>
-      <button type="button" className="button" onClick={() => void copy()}>
+      <Button onClick={() => void copy()}>
         {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
         {t.invite.copyAgain}
-      </button>
+      </Button>
       <p className="field-hint" role="status">
         {copied === 'yes' && done}
         {copied === 'failed' && t.invite.notCopiedHere}

@@ -6,6 +6,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMediaDuration } from '../../text/duration.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
+import { Button } from '../../ui/button.tsx';
 import './join-code.css';
 
 const SECOND_MS = 1_000;
@@ -49,9 +50,7 @@ function CodeDisplay({
     return (
       <div className="join-code-spent">
         <p role="status">{usedBy === null ? t.code.over : t.code.used(usedBy)}</p>
-        <button type="button" className="button" onClick={onAnother}>
-          {t.code.another}
-        </button>
+        <Button onClick={onAnother}>{t.code.another}</Button>
       </div>
     );
   }

@@ -5,6 +5,7 @@ import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { groupTitle } from '../../store/selectors.ts';
+import { Button } from '../../ui/button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
 import { PrivacyHint } from '../onboarding/privacy-hint.tsx';
@@ -34,14 +35,14 @@ export function NearbyGroups(props: {
       );
     }
     return (
-      <button
-        type="button"
-        className="quiet-button start-door nearby-search"
+      <Button
+        look="quiet"
+        className="start-door nearby-search"
         onClick={() => void searchNearby({})}
       >
         <Radio size={18} aria-hidden />
         {t.nearby.search}
-      </button>
+      </Button>
     );
   }
   const isDefault = props.takesEnter === true && groups.length === 1;
@@ -53,9 +54,9 @@ export function NearbyGroups(props: {
           <li key={group.id}>
             <Radio size={18} aria-hidden />
             <bdi>{group.name}</bdi>
-            <button
+            <Button
               type={isDefault ? 'submit' : 'button'}
-              className={isDefault ? 'button button-primary' : 'button'}
+              look={isDefault ? 'primary' : 'plain'}
               onClick={() => {
                 if (name !== '') void askToJoinNearby({ id: group.id, name });
                 else
@@ -63,7 +64,7 @@ export function NearbyGroups(props: {
               }}
             >
               {t.nearby.ask}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>
@@ -88,13 +89,9 @@ function Asked(props: {
           {t.nearby.sameNumber} <strong className="nearby-number">{asked.number}</strong>
         </p>
       )}
-      <button
-        type="button"
-        className={asked.state === 'waiting' ? 'quiet-button' : 'button'}
-        onClick={onEnd}
-      >
+      <Button look={asked.state === 'waiting' ? 'quiet' : 'plain'} onClick={onEnd}>
         {asked.state === 'waiting' ? t.common.cancel : t.common.close}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -139,12 +136,10 @@ export function JoinRequestNotice() {
         <strong>{t.nearby.wantsIn(name, group)}</strong> {t.nearby.compare}
       </p>
       <strong className="asker-number">{asker.number}</strong>
-      <button type="button" className="button button-primary" onClick={() => answer(true)}>
+      <Button look="primary" onClick={() => answer(true)}>
         {t.nearby.letIn}
-      </button>
-      <button type="button" className="button" onClick={() => answer(false)}>
-        {t.nearby.no}
-      </button>
+      </Button>
+      <Button onClick={() => answer(false)}>{t.nearby.no}</Button>
     </div>
   );
   return (

@@ -3,6 +3,7 @@ import { Smartphone } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isSiteLink } from '../../text/invite-link.ts';
+import { Button } from '../../ui/button.tsx';
 import { DescriptionOffer } from './trust-line.tsx';
 
 export function OfflineJoinOptions({ link }: { readonly link: string }) {
@@ -30,9 +31,9 @@ function AddPhoneButton() {
     openDialog({ kind: 'devices', returnTo: 'invite' });
   };
   return (
-    <button type="button" className="button" onClick={add}>
+    <Button onClick={add}>
       <Smartphone size={16} aria-hidden />
       {t.mailbox.invite.addPhone}
-    </button>
+    </Button>
   );
 }

@@ -4,6 +4,7 @@ import type { InviteView, InviteKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName, isAdmin, isSelf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { describeTerms } from './invite-terms.tsx';
 
 export function OpenInvites(props: {
@@ -40,9 +41,7 @@ function OpenInvite(props: {
         <span className="field-hint">{[people, time, t.invite.joined(used)].join(' · ')}</span>
       </span>
       {(isOwn || isAdmin(status)) && (
-        <button type="button" className="button" onClick={() => void onRevoke(key)}>
-          {t.invite.takeBack}
-        </button>
+        <Button onClick={() => void onRevoke(key)}>{t.invite.takeBack}</Button>
       )}
     </li>
   );

@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, isSiteLink } from '../../text/invite-link.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { canSwitchMailboxOn, explainMailbox, useMailboxCommand } from '../mailbox/use-mailbox.ts';
@@ -37,9 +38,9 @@ function MailboxFirst() {
     <div className="page-invite">
       <p>{explained}</p>
       {problem !== null && <p role="alert">{problem}</p>}
-      <button type="button" className="button button-primary" onClick={switchOn}>
+      <Button look="primary" onClick={switchOn}>
         {t.invite.create}
-      </button>
+      </Button>
     </div>
   );
 }
@@ -82,10 +83,10 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
 
   return (
     <div className="invite-link invite-action">
-      <button type="button" className="button button-primary" onClick={() => void passOn()}>
+      <Button look="primary" onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
-      </button>
+      </Button>
       <TrustLine link={link} outcome={isCopied === null ? null : outcome} />
       <DescriptionOffer link={link} />
     </div>

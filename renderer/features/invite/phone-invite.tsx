@@ -9,6 +9,7 @@ import type { Result } from '../../../shared/result.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
@@ -52,18 +53,11 @@ export function PhoneLimit({
     <div className="dialog-note phone-limit">
       <p>{hasSite ? t.phones.withoutMailbox : t.phones.withoutSite}</p>
       <div className="invite-others">
-        <button type="button" className="button" onClick={onHere}>
-          {t.phones.inviteHere}
-        </button>
+        <Button onClick={onHere}>{t.phones.inviteHere}</Button>
         {!hasSite && (
-          <button
-            type="button"
-            className="button"
-            aria-expanded={isEntering}
-            onClick={() => setEntering(!isEntering)}
-          >
+          <Button aria-expanded={isEntering} onClick={() => setEntering(!isEntering)}>
             {t.phones.enterSite}
-          </button>
+          </Button>
         )}
       </div>
       {!hasSite && isEntering && <SiteField />}
@@ -79,9 +73,7 @@ function PhoneCode({ url, warning }: { readonly url: string; readonly warning?: 
       <div className="phone-invite-words">
         <h3>{t.phones.title}</h3>
         <p>{t.phones.scan}</p>
-        <button type="button" className="button" popoverTarget={large}>
-          {t.phones.enlarge}
-        </button>
+        <Button popoverTarget={large}>{t.phones.enlarge}</Button>
         {warning !== undefined && <p className="field-hint">{warning}</p>}
       </div>
       <div id={large} className="phone-invite-large" popover="auto">

@@ -14,6 +14,7 @@ import { mayEditInfo } from '../../store/group-info.ts';
 import { otherMembersPresence, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isMailLink, trustLineFor } from '../../text/invite-link.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
 
@@ -66,11 +67,7 @@ function DescriptionButton({ onWrite }: { readonly onWrite: (click: MouseEvent) 
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
   const line = sanitizeLine(concealSpoilers(text));
   if (message === undefined || line === '')
-    return (
-      <button type="button" className="button" onClick={onWrite}>
-        {t.mailbox.invite.welcome}
-      </button>
-    );
+    return <Button onClick={onWrite}>{t.mailbox.invite.welcome}</Button>;
   const quote =
     line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line;
   const pin = ({ currentTarget }: MouseEvent): void => {
@@ -78,9 +75,9 @@ function DescriptionButton({ onWrite }: { readonly onWrite: (click: MouseEvent) 
     void pinMessage({ message, isOn: true });
   };
   return (
-    <button type="button" className="button invite-pin" onClick={pin}>
+    <Button className="invite-pin" onClick={pin}>
       {t.mailbox.invite.pinWelcome(quote)}
-    </button>
+    </Button>
   );
 }
 

@@ -8,6 +8,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { invitationWith } from '../../text/invite-link.ts';
+import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { defaultInviteTerms } from './use-invites.ts';
 import { Banner } from '../shell/banner.tsx';
@@ -64,14 +65,9 @@ function Notice() {
         <UserX size={16} aria-hidden />
         <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
         {step !== 'copied' && (
-          <button
-            type="button"
-            className="button"
-            disabled={step === 'making'}
-            onClick={() => void makeRoom()}
-          >
+          <Button disabled={step === 'making'} onClick={() => void makeRoom()}>
             {texts.makeRoom}
-          </button>
+          </Button>
         )}
         <DismissButton
           onClick={() =>

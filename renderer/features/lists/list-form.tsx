@@ -5,6 +5,7 @@ import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { type List, type ListStyle, OPTIONS_MAX, PRESETS } from '../../../shared/record/list.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { blankOption, validateOptions } from './list-draft.ts';
 import type { OptionDraft } from '../../store/chat-state.ts';
@@ -256,12 +257,10 @@ function Form(props: {
         {props.children}
         <FieldError message={error} />
         <div className="dialog-actions">
-          <button type="button" className="button" onClick={closeWith('discard')}>
-            {t.common.cancel}
-          </button>
-          <button type="submit" className="button button-primary">
+          <Button onClick={closeWith('discard')}>{t.common.cancel}</Button>
+          <Button type="submit" look="primary">
             {props.action}
-          </button>
+          </Button>
         </div>
       </form>
     </Dialog>

@@ -5,6 +5,7 @@ import type { Row } from '../../../shared/view/row.ts';
 import { isText, rowAt, rowShown, type TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
+import { Button } from '../../ui/button.tsx';
 import { describeList } from './list-summary.ts';
 import './open-lists.css';
 
@@ -41,9 +42,9 @@ export function OpenLists() {
           ))}
         </ul>
       )}
-      <button type="button" className="button button-soft" onClick={() => run('poll')}>
+      <Button look="soft" onClick={() => run('poll')}>
         {t.commands.poll}
-      </button>
+      </Button>
     </>
   );
 }

@@ -6,6 +6,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, mayChooseRelays } from './use-mailbox.ts';
 import { Banner } from '../shell/banner.tsx';
@@ -32,14 +33,13 @@ export function FileServerOffer() {
         }}
       >
         {isBusy ? t.mailbox.probing : (problem ?? t.mailbox.files.offer)}{' '}
-        <button
-          type="button"
-          className="link-button"
+        <Button
+          look="link"
           aria-disabled={isBusy}
           onClick={() => void run(() => chooseFileServers({ own: null }))}
         >
           {t.mailbox.files.switchOn}
-        </button>
+        </Button>
       </ComposerHint>
     </Banner>
   );

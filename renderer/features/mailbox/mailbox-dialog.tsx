@@ -8,6 +8,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -78,19 +79,14 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
     <>
       <div className="mailbox-buttons">
         {mayProbe && (
-          <button type="button" className="button" aria-disabled={isBusy} onClick={switchOn}>
+          <Button aria-disabled={isBusy} onClick={switchOn}>
             {mailbox === undefined ? t.mailbox.switchOn : t.mailbox.chooseAgain}
-          </button>
+          </Button>
         )}
         {mailbox !== undefined && (
-          <button
-            type="button"
-            className="button"
-            aria-disabled={isBusy}
-            onClick={() => void run(() => switchMailboxOff())}
-          >
+          <Button aria-disabled={isBusy} onClick={() => void run(() => switchMailboxOff())}>
             {t.mailbox.switchOff}
-          </button>
+          </Button>
         )}
       </div>
       {mayProbe && (
@@ -141,24 +137,14 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
       {hasFileServers && !isOn && <p className="field-hint">{texts.offer}</p>}
       <div className="mailbox-buttons">
         {hasFileServers && (
-          <button
-            type="button"
-            className="button"
-            aria-disabled={isBusy}
-            onClick={() => choose(null)}
-          >
+          <Button aria-disabled={isBusy} onClick={() => choose(null)}>
             {isOn ? texts.chooseAgain : texts.switchOn}
-          </button>
+          </Button>
         )}
         {isOn && (
-          <button
-            type="button"
-            className="button"
-            aria-disabled={isBusy}
-            onClick={() => void run(() => switchFileServersOff())}
-          >
+          <Button aria-disabled={isBusy} onClick={() => void run(() => switchFileServersOff())}>
             {texts.switchOff}
-          </button>
+          </Button>
         )}
       </div>
       <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />
@@ -185,14 +171,9 @@ function OwnServers(props: {
         }}
       >
         <Field mono label={texts.field} hint={texts.hint} value={own} onChange={setOwn} />
-        <button
-          type="submit"
-          className="button"
-          disabled={own.trim() === ''}
-          aria-disabled={isBusy}
-        >
+        <Button type="submit" disabled={own.trim() === ''} aria-disabled={isBusy}>
           {t.mailbox.own.use}
-        </button>
+        </Button>
       </form>
     </details>
   );

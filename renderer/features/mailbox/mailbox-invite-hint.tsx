@@ -1,6 +1,7 @@
 /** In the invite dialog of a group without the mailbox: who can switch it on. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Probing } from './relay-probes.tsx';
 import {
   adminNames,
@@ -24,9 +25,9 @@ export function MailboxInviteHint({ failure }: { readonly failure: string | null
   return (
     <p className="field-hint" role="status">
       {problem ?? failure ?? explained}{' '}
-      <button type="button" className="link-button" onClick={switchOn}>
+      <Button look="link" onClick={switchOn}>
         {t.mailbox.switchOn}
-      </button>
+      </Button>
     </p>
   );
 }

@@ -5,6 +5,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, explainMailbox } from './use-mailbox.ts';
 import { Banner } from '../shell/banner.tsx';
@@ -25,14 +26,13 @@ export function MailboxOffer() {
     <Banner kind="mailbox">
       <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
         {isBusy ? t.mailbox.probing : (problem ?? `${t.mailbox.offer} ${explained}`)}{' '}
-        <button
-          type="button"
-          className="link-button"
+        <Button
+          look="link"
           aria-disabled={isBusy}
           onClick={() => void run(() => chooseRelays({ own: null }))}
         >
           {t.mailbox.switchOn}
-        </button>
+        </Button>
       </ComposerHint>
     </Banner>
   );

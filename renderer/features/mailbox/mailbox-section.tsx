@@ -7,6 +7,7 @@ import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isMailboxAvailable } from './use-mailbox.ts';
 import './mailbox.css';
@@ -23,9 +24,9 @@ export function MailboxSection({ status }: { readonly status: PeerStatus }) {
         {t.mailbox.title}
       </h2>
       <MailboxStanding status={status} isBrief={isTouch} />
-      <button type="button" className="link-button" onClick={() => openDialog({ kind: 'mailbox' })}>
+      <Button look="link" onClick={() => openDialog({ kind: 'mailbox' })}>
         {t.mailbox.settings}
-      </button>
+      </Button>
     </section>
   );
 }

@@ -10,6 +10,7 @@ import { attachmentUrl } from '../../store/files/file-url.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, formatTime } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useModalDialog } from '../../ui/top-dialog.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -222,10 +223,10 @@ function ViewerHead(
           onClick={() => void copyPictureOf(row.id)}
         />
       )}
-      <button type="button" className="button" onClick={() => void saveFileOf(row.id)}>
+      <Button onClick={() => void saveFileOf(row.id)}>
         <ArrowDownToLine size={16} aria-hidden />
         {t.files.save}
-      </button>
+      </Button>
       <IconButton Icon={MessageSquare} label={t.message.show} onClick={onGo} />
       <IconButton Icon={X} size={20} label={t.common.close} onClick={onClose} />
     </header>

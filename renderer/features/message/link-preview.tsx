@@ -4,6 +4,7 @@ import { sizeOfWebp } from '../../../shared/files/webp.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BrowserLink } from '../../text/message-text.tsx';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import type { OfferedPreview } from '../composer/use-link-preview.ts';
@@ -74,15 +75,10 @@ export function OfferedLinkPreview(props: {
   if (asked === null) {
     return (
       <div className="link-offer">
-        <button
-          type="button"
-          className="link-button"
-          title={t.links.addHint(site)}
-          onClick={withRefocus(add)}
-        >
+        <Button look="link" title={t.links.addHint(site)} onClick={withRefocus(add)}>
           <Link size={14} aria-hidden />
           {t.links.add}
-        </button>
+        </Button>
         <bdi>{site}</bdi>
       </div>
     );

@@ -25,6 +25,7 @@ import type { MessageRow } from '../../store/conversation/rows.ts';
 import { authorName, awaitedVoters, canSendToGroup, deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { TextWithSpoilers } from '../../text/spoiler.tsx';
@@ -81,14 +82,10 @@ export function MessageDetails(props: {
         )}
       </dl>
       {inspects && (
-        <button
-          type="button"
-          className="button"
-          onClick={() => void openInspector({ message: id })}
-        >
+        <Button onClick={() => void openInspector({ message: id })}>
           <Eye size={16} aria-hidden />
           {t.about.watch}
-        </button>
+        </Button>
       )}
       {earlier.length > 0 && <EarlierTexts versions={earlier} />}
     </Dialog>

@@ -20,6 +20,7 @@ import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
 import { MessageText } from '../../text/message-text.tsx';
+import { Button } from '../../ui/button.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { RowNumber } from '../conversation/row-number.tsx';
@@ -261,13 +262,9 @@ function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message:
       <p className="row-flaw">
         {t.rows.hidden(name)}
         {mayShow && (
-          <button
-            type="button"
-            className="link-button"
-            onClick={() => void hideMessage({ message, isHidden: false })}
-          >
+          <Button look="link" onClick={() => void hideMessage({ message, isHidden: false })}>
             {t.hiding.showAgain}
-          </button>
+          </Button>
         )}
       </p>
     </div>

@@ -18,6 +18,7 @@ import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -312,11 +313,7 @@ function DiagnosticsButton() {
   const { openDialog } = useActions();
   const { listens } = useCapabilities();
   if (!listens) return null;
-  return (
-    <button type="button" className="button" onClick={() => openDialog({ kind: 'diagnostics' })}>
-      {t.diagnostics.title}
-    </button>
-  );
+  return <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>;
 }
 
 /** Says whether joining continues after the window closes, and offers to start the app at login. */

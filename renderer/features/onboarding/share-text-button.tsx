@@ -1,6 +1,7 @@
 /** A text to send to a member through another channel. A phone offers its share sheet; else the text is copied and shown. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
+import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 export function ShareTextButton(props: {
@@ -12,10 +13,10 @@ export function ShareTextButton(props: {
   const { Icon, isCopied, share } = useShare(useIsTouch() && 'share' in navigator);
   return (
     <div className="joining-note">
-      <button type="button" className="button" onClick={() => void share({ text })}>
+      <Button onClick={() => void share({ text })}>
         <Icon size={16} aria-hidden />
         {label}
-      </button>
+      </Button>
       <div role="status">
         {isCopied !== null && (
           <>

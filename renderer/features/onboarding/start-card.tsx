@@ -20,6 +20,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
@@ -158,12 +159,12 @@ function SubmitButton({
   readonly label: Parts<ReactNode>;
 }) {
   return (
-    <button className="button button-primary start-go" type="submit" disabled={busy}>
+    <Button look="primary" className="start-go" type="submit" disabled={busy}>
       {busy && <LoaderCircle className="spinner" size={16} aria-hidden />}
       <span className="start-words">
         <RichSentence of={label} />
       </span>
-    </button>
+    </Button>
   );
 }
 
@@ -218,9 +219,9 @@ function OtherModes(props: {
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
-        <button type="button" className="quiet-button start-door" onClick={props.onAnother}>
+        <Button look="quiet" className="start-door" onClick={props.onAnother}>
           {t.invitation.another}
-        </button>
+        </Button>
       )}
       {START_MODES.filter(isShown).map((other) => (
         <button
@@ -233,33 +234,29 @@ function OtherModes(props: {
         </button>
       ))}
       {!isInvited && (
-        <button
-          type="button"
-          className="quiet-button start-door"
+        <Button
+          look="quiet"
+          className="start-door"
           onClick={() => openDialog({ kind: 'link-device' })}
         >
           {t.devices.request.door}
-        </button>
+        </Button>
       )}
       {/* A browser shows this card to a member whose storage it has erased. */}
       {!isInvited && !listens && (
-        <button
-          type="button"
-          className="quiet-button start-door"
-          onClick={() => openDialog({ kind: 'restore' })}
-        >
+        <Button look="quiet" className="start-door" onClick={() => openDialog({ kind: 'restore' })}>
           {t.recovery.restore.door}
-        </button>
+        </Button>
       )}
       {!isInvited && inspects && (
-        <button
-          type="button"
-          className="quiet-button start-door"
+        <Button
+          look="quiet"
+          className="start-door"
           title={t.sight.tryItHint}
           onClick={() => void openLab()}
         >
           {t.sight.tryIt}
-        </button>
+        </Button>
       )}
     </nav>
   );
@@ -351,9 +348,9 @@ function ErrorText(props: { readonly error: FormError; readonly onPort: (port: n
     <>
       <span>{message}</span>
       {freePort !== undefined && (
-        <button type="button" className="link-button" onClick={() => props.onPort(freePort)}>
+        <Button look="link" onClick={() => props.onPort(freePort)}>
           {t.start.takePort(freePort)}
-        </button>
+        </Button>
       )}
     </>
   );

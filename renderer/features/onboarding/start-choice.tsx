@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
 import { type FieldsProps, inviteLinkOr } from './start-form.ts';
@@ -38,15 +39,10 @@ export function StartChoice(
       )}
       {!isAsking &&
         CHOICES.map(({ Icon, mode }) => (
-          <button
-            key={mode}
-            type="button"
-            className="button start-choice"
-            onClick={() => change({ mode })}
-          >
+          <Button key={mode} className="start-choice" onClick={() => change({ mode })}>
             <Icon size={24} aria-hidden />
             {t.start[mode].door}
-          </button>
+          </Button>
         ))}
       {!isAnyNear && discovers && <NearbyGroups name={form.name} onRefuse={onRefuse} />}
     </div>

@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
+import { Button } from '../../ui/button.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import './message-listing.css';
@@ -55,9 +56,9 @@ export function MessageListing(props: {
         ))}
       </ul>
       {onMore !== null && (
-        <button type="button" className="button listing-more" onClick={onMore}>
+        <Button className="listing-more" onClick={onMore}>
           {t.allGroups.more}
-        </button>
+        </Button>
       )}
     </>
   );

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
@@ -62,12 +63,10 @@ export function NameDialog(props: {
           }}
         />
         <div className="dialog-actions">
-          <button type="button" className="button" onClick={onClose}>
-            {t.common.cancel}
-          </button>
-          <button type="submit" className="button button-primary">
+          <Button onClick={onClose}>{t.common.cancel}</Button>
+          <Button type="submit" look="primary">
             {t.common.save}
-          </button>
+          </Button>
         </div>
       </form>
     </Dialog>

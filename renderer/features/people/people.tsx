@@ -18,6 +18,7 @@ import {
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
@@ -90,13 +91,13 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
             </h2>
             <PeopleList people={found.offline} aria-labelledby={title} />
             {areLost && isMissed && (
-              <button
-                type="button"
-                className="link-button people-go-on"
+              <Button
+                look="link"
+                className="people-go-on"
                 onClick={() => openDialog({ kind: 'fork' })}
               >
                 {t.fork.offer}
-              </button>
+              </Button>
             )}
           </section>
         )}

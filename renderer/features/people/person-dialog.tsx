@@ -13,6 +13,7 @@ import {
   personEntryOf,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { WriteTo } from '../direct/write-to.tsx';
@@ -52,26 +53,18 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       <div className="dialog-actions">
         {!isSelf(status, who) && isAdmin(status) && (
           <>
-            <button type="button" className="button" onClick={() => setRemoving(who)}>
-              {t.person.remove}
-            </button>
-            <button
-              type="button"
-              className="button"
+            <Button onClick={() => setRemoving(who)}>{t.person.remove}</Button>
+            <Button
               onClick={() => void run(() => setAdmin({ who, isAdmin: member.admin !== true }))}
             >
               {member.admin === true ? t.person.dismiss : t.person.appoint}
-            </button>
+            </Button>
           </>
         )}
         {!isSelf(status, who) && member.uninvited !== true && !isVerified && (
-          <button
-            type="button"
-            className={isTouch ? 'button' : 'button button-soft'}
-            onClick={() => openDialog({ kind: 'compare' })}
-          >
+          <Button look={isTouch ? 'plain' : 'soft'} onClick={() => openDialog({ kind: 'compare' })}>
             {isTouch ? t.people.compare : t.person.compare}
-          </button>
+          </Button>
         )}
       </div>
     </Dialog>
@@ -94,9 +87,7 @@ function ReplaceOffer(props: {
   return (
     <div className="dialog-note">
       <p>{t.person.isBack(name)}</p>
-      <button type="button" className="button" onClick={() => onReplace(earlier.key)}>
-        {t.person.replace(name)}
-      </button>
+      <Button onClick={() => onReplace(earlier.key)}>{t.person.replace(name)}</Button>
     </div>
   );
 }

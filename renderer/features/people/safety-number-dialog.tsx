@@ -4,6 +4,7 @@ import { isAdmittedMember, type SafetyNumber } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import './safety-number-dialog.css';
 
@@ -42,9 +43,8 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
           <p>{t.comparing.different}</p>
           {result === 'changed' && <p role="alert">{t.comparing.changed}</p>}
           <div className="dialog-actions">
-            <button
-              type="button"
-              className="button button-primary"
+            <Button
+              look="primary"
               onClick={() =>
                 void confirmSafetyNumber({ digits: safetyNumber.digits }).then((verifiedKeys) =>
                   setResult(verifiedKeys === null ? 'changed' : 'done'),
@@ -52,7 +52,7 @@ export function SafetyNumberDialog({ onClose }: { readonly onClose: () => void }
               }
             >
               {t.comparing.isSame}
-            </button>
+            </Button>
           </div>
         </>
       )}

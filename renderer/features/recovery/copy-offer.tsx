@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 
 export function CopiedFolderOffer() {
   const { reopenAsNewDevice } = useActions();
@@ -12,9 +13,7 @@ export function CopiedFolderOffer() {
   return (
     <>
       {problem !== null && <p role="alert">{problem}</p>}
-      <button type="button" className="button" onClick={() => void run(reopenAsNewDevice)}>
-        {t.recovery.copy.use}
-      </button>
+      <Button onClick={() => void run(reopenAsNewDevice)}>{t.recovery.copy.use}</Button>
     </>
   );
 }

@@ -5,6 +5,7 @@ import { selfOf } from '../../../shared/persons.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Banner } from '../shell/banner.tsx';
 
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
@@ -31,9 +32,7 @@ export function LostVoteNotice() {
       <div className="notice" role="status">
         <TriangleAlert size={16} aria-hidden />
         <p>{t.recovery.lostVote.notice}</p>
-        <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
-          {t.recovery.lostVote.goOn}
-        </button>
+        <Button onClick={() => openDialog({ kind: 'fork' })}>{t.recovery.lostVote.goOn}</Button>
       </div>
     </Banner>
   );

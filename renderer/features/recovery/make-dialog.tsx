@@ -5,6 +5,7 @@ import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { Uncovered } from './recovery-section.tsx';
@@ -32,14 +33,13 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
       {(file !== null || hasOtherFiles) && <p className="dialog-note">{texts.replaces}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        <button
-          type="button"
-          className="button button-primary"
+        <Button
+          look="primary"
           aria-disabled={isBusy}
           onClick={() => void run(makeRecoveryFile, setMade)}
         >
           {texts.make}
-        </button>
+        </Button>
       </div>
     </Dialog>
   );
@@ -79,18 +79,17 @@ function Words({
       <p role="status">{isSaved ? `${texts.saved} ${texts.where}` : texts.where}</p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        <button
-          type="button"
-          className={isSaved ? 'button' : 'button button-primary'}
+        <Button
+          look={isSaved ? 'plain' : 'primary'}
           disabled={!isNoted}
           onClick={() => void save()}
         >
           {texts.save}
-        </button>
+        </Button>
         {isSaved && (
-          <button type="button" className="button button-primary" onClick={onClose}>
+          <Button look="primary" onClick={onClose}>
             {texts.done}
-          </button>
+          </Button>
         )}
       </div>
     </Dialog>

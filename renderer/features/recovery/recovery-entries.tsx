@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
@@ -55,13 +56,9 @@ export function RecoveryOffer() {
     <Banner kind="recovery">
       <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
         {t.recovery.offer}{' '}
-        <button
-          type="button"
-          className="link-button"
-          onClick={() => openDialog({ kind: 'recovery' })}
-        >
+        <Button look="link" onClick={() => openDialog({ kind: 'recovery' })}>
           {t.recovery.make}
-        </button>
+        </Button>
       </ComposerHint>
     </Banner>
   );

@@ -5,6 +5,7 @@ import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import './recovery.css';
 
 export function RecoverySection() {
@@ -29,30 +30,22 @@ export function RecoverySection() {
       <Uncovered groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)} />
       <div className="recovery-buttons">
         {coverable.length > 0 && (
-          <button type="button" className="button" onClick={() => openDialog({ kind: 'recovery' })}>
+          <Button onClick={() => openDialog({ kind: 'recovery' })}>
             {file === null ? texts.make : texts.makeAnother}
-          </button>
+          </Button>
         )}
         {file !== null && (
-          <button
-            type="button"
-            className="quiet-button"
-            onClick={() => void revokeRecoveryFiles({ keepsOwn: false })}
-          >
+          <Button look="quiet" onClick={() => void revokeRecoveryFiles({ keepsOwn: false })}>
             {texts.end}
-          </button>
+          </Button>
         )}
       </div>
       {hasOtherFiles && (
         <div className="dialog-note">
           <p>{texts.others}</p>
-          <button
-            type="button"
-            className="button"
-            onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}
-          >
+          <Button onClick={() => void revokeRecoveryFiles({ keepsOwn: true })}>
             {texts.endOthers}
-          </button>
+          </Button>
         </div>
       )}
     </section>

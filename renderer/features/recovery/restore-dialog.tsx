@@ -6,6 +6,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -56,13 +57,9 @@ function FileChoice(props: {
   return (
     <>
       <div className="recovery-buttons">
-        <button
-          type="button"
-          className={chosen === null ? 'button button-primary' : 'button'}
-          onClick={() => input.current?.click()}
-        >
+        <Button look={chosen === null ? 'primary' : 'plain'} onClick={() => input.current?.click()}>
           {t.recovery.restore.choose}
-        </button>
+        </Button>
         <bdi role="status">{chosen?.name}</bdi>
       </div>
       <FileInput ref={input} onFiles={([picked]) => picked && void readPicked(picked)} />
@@ -106,9 +103,9 @@ function WordsForm({
         }}
       />
       <div className="dialog-actions">
-        <button type="submit" className="button button-primary" disabled={words.trim() === ''}>
+        <Button type="submit" look="primary" disabled={words.trim() === ''}>
           {t.recovery.restore.next}
-        </button>
+        </Button>
       </div>
     </form>
   );
@@ -142,9 +139,9 @@ function Confirmation({
       </p>
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
-        <button type="button" className="button button-primary" onClick={restore}>
+        <Button look="primary" onClick={restore}>
           {texts.go}
-        </button>
+        </Button>
       </div>
     </Dialog>
   );

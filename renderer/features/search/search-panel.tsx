@@ -15,6 +15,7 @@ import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
 import { isoDateOf } from '../../text/month.ts';
+import { Button } from '../../ui/button.tsx';
 import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -104,16 +105,16 @@ function AllGroupsButton({ query }: { readonly query: string }) {
   const hasOthers = useChat(({ app }) => app.groups.length > 1);
   if (!hasOthers) return null;
   return (
-    <button
-      type="button"
-      className="link-button search-everywhere"
+    <Button
+      look="link"
+      className="search-everywhere"
       onClick={() => {
         endSearch();
         setListSearch({ query, isWanted: true });
       }}
     >
       {t.allGroups.search}
-    </button>
+    </Button>
   );
 }
 

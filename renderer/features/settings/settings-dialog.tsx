@@ -4,6 +4,7 @@ import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -167,11 +168,7 @@ function NotificationChoices(props: {
     return (
       <>
         <p className="field-hint">{body}</p>
-        {action !== null && (
-          <button type="button" className="button" onClick={action.run}>
-            {action.label}
-          </button>
-        )}
+        {action !== null && <Button onClick={action.run}>{action.label}</Button>}
       </>
     );
   }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseSite } from '../../../shared/invites/site.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import './site-field.css';
 
@@ -35,11 +36,7 @@ export function SiteField() {
         value={typed}
         onChange={setTyped}
       />
-      {(typed !== site || isWrong) && (
-        <button type="submit" className="button">
-          {t.invite.site.save}
-        </button>
-      )}
+      {(typed !== site || isWrong) && <Button type="submit">{t.invite.site.save}</Button>}
     </form>
   );
 }

@@ -7,6 +7,7 @@ import { describeRoleAndLeader } from '../../store/role.ts';
 import { authorName, groupTitle, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
@@ -72,10 +73,10 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         onClick={() => run('search')}
       />
       {canInvite && (
-        <button type="button" className="button button-soft" onClick={() => run('invite')}>
+        <Button look="soft" onClick={() => run('invite')}>
           <UserPlus size={16} aria-hidden />
           {t.header.invite}
-        </button>
+        </Button>
       )}
       {group !== undefined && <GroupMenu group={group} />}
       <IconButton

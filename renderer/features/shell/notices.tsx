@@ -6,6 +6,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
@@ -38,13 +39,9 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
             <p>
               <strong>{health.headline}</strong> {health.detail}
             </p>
-            <button
-              type="button"
-              className="button"
-              onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}
-            >
+            <Button onClick={() => (isRemoved ? run('leave-group') : void joinAgain())}>
               {isRemoved ? t.situation.removed.forget : t.cards.joinAgain}
-            </button>
+            </Button>
           </div>
         </Banner>
       )}
@@ -53,13 +50,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
           <div className="notice" role="alert">
             <TriangleAlert size={16} aria-hidden />
             <p>{hasOthersOnBranch ? t.fork.beside(by) : t.fork.without(by)}</p>
-            <button
-              type="button"
-              className="button"
-              onClick={() => void forkGroup({ how: 'follow' })}
-            >
-              {t.fork.comeAlong}
-            </button>
+            <Button onClick={() => void forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</Button>
           </div>
         </Banner>
       )}
@@ -92,9 +83,7 @@ function StaleNotice() {
       <div className="notice" role="status">
         <TriangleAlert size={16} aria-hidden />
         <p>{t.fork.oldCopy}</p>
-        <button type="button" className="button" onClick={() => openDialog({ kind: 'fork' })}>
-          {t.fork.alone}
-        </button>
+        <Button onClick={() => openDialog({ kind: 'fork' })}>{t.fork.alone}</Button>
       </div>
     </Banner>
   );
@@ -116,9 +105,7 @@ function TurnNotice() {
       <div className="notice notice-news" role="status">
         <ListChecks size={16} aria-hidden />
         <p>{describeListNotification(news.event, news.question)}</p>
-        <button type="button" className="button" onClick={() => show(news.seq)}>
-          {t.lists.show}
-        </button>
+        <Button onClick={() => show(news.seq)}>{t.lists.show}</Button>
         <DismissButton onClick={dismissListNotice} />
       </div>
     </Banner>

@@ -5,6 +5,7 @@ import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { CopiedFolderOffer } from '../recovery/copy-offer.tsx';
 import '../onboarding/start-card.css';
 
@@ -51,9 +52,9 @@ function RetryCard(props: typeof t.cards.broken & { readonly onRetry: () => void
         <h1>{props.title}</h1>
         <p role="alert">{props.body}</p>
         <div className="plain-card-actions">
-          <button type="button" className="button button-primary" onClick={props.onRetry}>
+          <Button look="primary" onClick={props.onRetry}>
             {props.again}
-          </button>
+          </Button>
         </div>
       </div>
     </main>
@@ -102,28 +103,25 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerEr
           <p lang="en">{error.message}</p>
         </details>
         <div className="plain-card-actions">
-          <button
-            type="button"
-            className="button"
+          <Button
             onClick={() => {
               void copyText({ text: `${error.code}: ${error.message}` }).then(setCopied);
             }}
           >
             {copied ? t.common.copied : t.cards.copyDetails}
-          </button>
+          </Button>
           {!requiresRejoin(error) ? (
             <AgainButton />
           ) : (
-            <button
-              type="button"
-              className="button button-primary"
+            <Button
+              look="primary"
               onClick={() => {
                 onJoin();
                 void selectGroup({ group: null });
               }}
             >
               {t.cards.joinAgain}
-            </button>
+            </Button>
           )}
         </div>
       </div>
@@ -135,8 +133,8 @@ function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerEr
 function AgainButton() {
   const { reopenGroup } = useActions();
   return (
-    <button type="button" className="button button-primary" onClick={() => void reopenGroup()}>
+    <Button look="primary" onClick={() => void reopenGroup()}>
       {t.cards.openAgain}
-    </button>
+    </Button>
   );
 }

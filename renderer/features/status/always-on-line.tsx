@@ -8,6 +8,7 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
 import { Banner } from '../shell/banner.tsx';
@@ -26,16 +27,15 @@ export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }
     <Banner kind="always-on">
       <ComposerHint Icon={Plug} onClose={end}>
         {t.alwaysOn.offer}{' '}
-        <button
-          type="button"
-          className="link-button"
+        <Button
+          look="link"
           onClick={() => {
             end();
             openDialog({ kind: 'always-on' });
           }}
         >
           {t.alwaysOn.explain}
-        </button>
+        </Button>
       </ComposerHint>
     </Banner>
   );

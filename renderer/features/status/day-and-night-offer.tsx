@@ -8,6 +8,7 @@ import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner } from '../shell/banner.tsx';
 
@@ -27,14 +28,9 @@ export function DayAndNightOffer() {
     <Banner kind="always-on">
       <ComposerHint Icon={Plug} onClose={() => answer(false)}>
         {t.alwaysOn.forPhones}{' '}
-        <button
-          type="button"
-          className="link-button"
-          title={t.online.steps.always.hint}
-          onClick={() => answer(true)}
-        >
+        <Button look="link" title={t.online.steps.always.hint} onClick={() => answer(true)}>
           {t.alwaysOn.accept}
-        </button>
+        </Button>
       </ComposerHint>
     </Banner>
   );

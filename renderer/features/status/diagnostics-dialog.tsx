@@ -6,6 +6,7 @@ import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { RelayProbes } from '../mailbox/relay-probes.tsx';
@@ -49,9 +50,7 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
       </div>
       <RelayProbes key={round} />
       <div className="dialog-actions">
-        <button
-          type="button"
-          className="button"
+        <Button
           disabled={findings === null}
           onClick={() => {
             setRound(round + 1);
@@ -59,10 +58,10 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
           }}
         >
           {t.diagnostics.again}
-        </button>
-        <button type="button" className="button button-primary" onClick={onClose}>
+        </Button>
+        <Button look="primary" onClick={onClose}>
           {t.common.close}
-        </button>
+        </Button>
       </div>
     </Dialog>
   );
@@ -130,14 +129,9 @@ function Remedy(props: {
   const { isBusy, problem, run } = useCommand();
   return (
     <>
-      <button
-        type="button"
-        className="button"
-        disabled={isBusy}
-        onClick={() => void run(props.apply, props.onDone)}
-      >
+      <Button disabled={isBusy} onClick={() => void run(props.apply, props.onDone)}>
         {props.label}
-      </button>
+      </Button>
       {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
@@ -150,10 +144,10 @@ function Command({ text }: { readonly text: string }) {
       <p className="field-hint">{t.diagnostics.letIn}</p>
       <div className="diagnostics-command">
         <code>{text}</code>
-        <button type="button" className="button" onClick={() => void copyText({ text })}>
+        <Button onClick={() => void copyText({ text })}>
           <Copy size={16} aria-hidden />
           {t.common.copy}
-        </button>
+        </Button>
       </div>
     </>
   );

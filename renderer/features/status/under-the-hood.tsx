@@ -7,6 +7,7 @@ import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -57,10 +58,10 @@ function Part(props: { readonly name: string; readonly children: ReactNode }) {
 function WatchButton() {
   const { openInspector } = useActions();
   return (
-    <button type="button" className="button" onClick={() => void openInspector({ message: null })}>
+    <Button onClick={() => void openInspector({ message: null })}>
       <Eye size={16} aria-hidden />
       {t.hood.watch}
-    </button>
+    </Button>
   );
 }
 

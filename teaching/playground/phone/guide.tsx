@@ -3,6 +3,7 @@
  * action's button is at the bottom.
  */
 import { type ReactNode, useMemo } from 'react';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { partitionPoint, lastStop } from '../../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../../shared/trace/narrative.ts';
 import { FrameCaption, isActionPaused } from '../caption.tsx';
@@ -80,13 +81,12 @@ function Question(props: { readonly question: string; readonly answer: string })
           <p>{props.answer}</p>
         </details>
       </div>
-      <button
-        type="button"
-        className="button button-primary"
+      <Button
+        look="primary"
         onClick={() => session.show(next === undefined ? freeRun(5) : lessonRun(next.id))}
       >
         {next === undefined ? texts.free.title : texts.nextStep}
-      </button>
+      </Button>
     </section>
   );
 }

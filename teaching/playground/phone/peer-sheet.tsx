@@ -1,5 +1,6 @@
 /** The bottom sheet with one peer's actions. */
 import { MessageSquare } from 'lucide-react';
+import { Button } from '../../../renderer/ui/button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
 import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../../shared/trace/timeline.ts';
@@ -57,22 +58,20 @@ function PeerSheet(props: {
         />
       )}
       {draft.text === null && canPeerSend(snapshot) && (
-        <button type="button" className="button" onClick={draft.begin}>
+        <Button onClick={draft.begin}>
           <MessageSquare aria-hidden /> {texts.say(lane.name)}
-        </button>
+        </Button>
       )}
       {actions.actionsFor(lane, snapshot).map(({ icon: Icon, label, perform }) => (
-        <button
+        <Button
           key={label}
-          type="button"
-          className="button"
           onClick={() => {
             perform();
             onClose();
           }}
         >
           <Icon aria-hidden /> {label}
-        </button>
+        </Button>
       ))}
     </BottomSheet>
   );

@@ -1,4 +1,5 @@
 /** Suggests a safer place to keep the group, before an invitation is used in a Safari tab or an in-app browser. */
+import { Button } from '../../../renderer/ui/button.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
 import './screens.css';
@@ -23,9 +24,7 @@ export function BetterPlaceScreen({ name, onStay, place }: Props) {
       </ol>
       <small>{copy}</small>
       <CopyLinkButton />
-      <button type="button" className="button" onClick={onStay}>
-        {stay}
-      </button>
+      <Button onClick={onStay}>{stay}</Button>
     </main>
   );
 }

@@ -11,6 +11,7 @@ import { saveDrafts } from '../../../renderer/store/before-unload.ts';
 import { createChatStore } from '../../../renderer/store/chat-store.ts';
 import { groupTitle } from '../../../renderer/store/selectors.ts';
 import { ChatProvider, useChat } from '../../../renderer/store/store-context.tsx';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import type { LastScreen } from '../last-screen.ts';
@@ -145,9 +146,7 @@ function ChatPage(props: {
         <Banner kind="update">
           <aside className="page-note">
             {update.ready}
-            <button type="button" className="button" onClick={props.onUpdate}>
-              {update.take}
-            </button>
+            <Button onClick={props.onUpdate}>{update.take}</Button>
           </aside>
         </Banner>
       )}
@@ -200,12 +199,10 @@ function HistoryQuestion(props: {
         <br />
         {text(t.count(entries), t.count(Math.ceil((entries * MESSAGE_KB) / 1_000)))}
       </p>
-      <button type="button" className="button" onClick={() => onAnswer(false)}>
-        {leave}
-      </button>
-      <button type="button" className="button button-primary" onClick={() => onAnswer(true)}>
+      <Button onClick={() => onAnswer(false)}>{leave}</Button>
+      <Button look="primary" onClick={() => onAnswer(true)}>
         {load}
-      </button>
+      </Button>
     </aside>
   );
 }

@@ -2,6 +2,7 @@
 import { SquarePlus } from 'lucide-react';
 import { useState } from 'react';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
@@ -49,16 +50,10 @@ function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
         </ol>
         <p role="status">{outcome}</p>
       </div>
-      <button type="button" className="button" onClick={closeInstallOffer}>
-        {t.common.close}
-      </button>
-      <button
-        type="button"
-        className="button button-primary"
-        onClick={() => void copy().catch(() => setOutcome(texts.notCopied))}
-      >
+      <Button onClick={closeInstallOffer}>{t.common.close}</Button>
+      <Button look="primary" onClick={() => void copy().catch(() => setOutcome(texts.notCopied))}>
         {texts.copy}
-      </button>
+      </Button>
     </aside>
   );
 }
@@ -76,9 +71,9 @@ export function PasteHint({ worker }: { readonly worker: WorkerClient }) {
   return (
     <aside className="page-note page-offer">
       <p aria-live="polite">{hasFailed ? nothing : offer}</p>
-      <button type="button" className="button button-primary" onClick={() => void paste()}>
+      <Button look="primary" onClick={() => void paste()}>
         {action}
-      </button>
+      </Button>
     </aside>
   );
 }

@@ -7,6 +7,7 @@ import { MissingNotificationPermission } from '../../../renderer/features/settin
 import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { recipientsOf } from '../../../renderer/store/conversation/holders.ts';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
@@ -130,10 +131,10 @@ function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
         <p className="field-hint">{texts.needsHomeScreen}</p>
       )}
       {canRing && (state === 'unasked' || state === 'on') && (
-        <button type="button" className="button" onClick={accept}>
+        <Button onClick={accept}>
           <Bell size={16} aria-hidden />
           {texts.accept}
-        </button>
+        </Button>
       )}
     </div>
   );

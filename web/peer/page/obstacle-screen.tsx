@@ -1,5 +1,6 @@
 /** Says why the chat cannot run in this tab, and offers a remedy. */
 import type { ReactElement } from 'react';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
@@ -16,9 +17,9 @@ export function ObstacleScreen({ obstacle, onContinue }: Props): ReactElement {
     <main className="page-screen">
       <h1>{title}</h1>
       <p>{text}</p>
-      <button type="button" className="button button-primary" onClick={onContinue}>
+      <Button look="primary" onClick={onContinue}>
         {action}
-      </button>
+      </Button>
       {obstacle.kind === 'no-storage' && <CopyLinkButton />}
       {'reason' in obstacle && <small>{obstacle.reason}</small>}
     </main>

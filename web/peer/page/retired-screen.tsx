@@ -3,6 +3,7 @@
  * identity keys must not run in two places.
  */
 import { useState } from 'react';
+import { Button } from '../../../renderer/ui/button.tsx';
 import { pageTexts } from '../i18n/texts.ts';
 import { CopyLinkButton } from './copy-link-button.tsx';
 import './screens.css';
@@ -16,9 +17,9 @@ export function RetiredScreen({ onResume }: { readonly onResume: () => void }) {
       <h1>{title}</h1>
       <p>{text}</p>
       {step === 'moved' && <CopyLinkButton />}
-      <button key={step} type="button" className="button" onClick={proceed}>
+      <Button key={step} onClick={proceed}>
         {action}
-      </button>
+      </Button>
     </main>
   );
 }
