@@ -35,7 +35,7 @@ export function SideTabs(props: {
     <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
       <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
         {TABS.map((each) => (
-          <Tabs.Tab key={each} className="side-tab" value={each}>
+          <Tabs.Tab key={each} className="tab side-tab" value={each}>
             {texts.tabs[each]}
           </Tabs.Tab>
         ))}
