@@ -2,6 +2,10 @@
  * Entry point of the page: renders the outcome of launch.ts. The renderer is mounted at once if there is a cached screen, and
  * otherwise when the worker has started.
  */
+// Imported first, so that the components' own styles come later and override these.
+import '../../../renderer/styles/tokens.css';
+import '../../../renderer/styles/base.css';
+import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
 import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/assert.ts';
@@ -16,9 +20,6 @@ import { PageNotifications } from './notifications.ts';
 import { ObstacleScreen } from './obstacle-screen.tsx';
 import { PageLoading } from './page-loading.tsx';
 import { RetiredScreen } from './retired-screen.tsx';
-import '../../../renderer/styles/tokens.css';
-import '../../../renderer/styles/base.css';
-import '../../../renderer/styles/contrast.css';
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
