@@ -312,7 +312,7 @@ describe('the conversation', () => {
     }));
     show({ snapshot: { ...conversation({ members }), pending } });
     expect((await screen.findByRole('log')).textContent).toMatch(
-      /TodayBen Okafor joined through Ann.*HelloChiara joined through Ann$/,
+      /TodayBen Okafor joined.*HelloChiara joined$/,
     );
   });
 

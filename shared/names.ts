@@ -67,8 +67,8 @@ export function displayNamesOf(members: readonly MemberDevice[]): ReadonlyMap<Pe
 const windowNamesCache = new WeakMap<readonly MemberDevice[], ReadonlyMap<PersonKey, string>>();
 
 /**
- * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so a namesake is
- * “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
+ * The display names in the GUI. In a group with typed ids, “Ann (2)” would read as the id 2, so namesakes are
+ * “Ann (id 1)” and “Ann (id 3)” there. Exports and the terminal use {@link displayNamesOf}.
  */
 export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
   const cached = windowNamesCache.get(members);
@@ -79,9 +79,11 @@ export function windowNamesOf(members: readonly MemberDevice[]): ReadonlyMap<Per
 }
 
 function namesWithIds(members: readonly MemberDevice[]): ReadonlyMap<PersonKey, string> {
+  const namesakes = namesakesIn(members);
   return uniqueNames(members, (member, isTaken) => {
-    let name = plainName(member);
-    while (isTaken(name)) name += ` (id ${member.id})`;
+    const suffix = ` (id ${member.id})`;
+    let name = plainName(member) + (namesakes.has(member.key) ? suffix : '');
+    while (isTaken(name)) name += suffix;
     return name;
   });
 }

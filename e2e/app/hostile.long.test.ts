@@ -43,7 +43,13 @@ async function expectUnhurt(app: AppDriver): Promise<void> {
   await expect
     .poll(async () => new Set(await authors()))
     .toEqual(
-      new Set([members[0].name, 'Ada', 'adA\u0351\u0351\u0351\u0351', 'Peer 4', 'Ada (id 9)']),
+      new Set([
+        members[0].name,
+        'Ada (id 2)',
+        'adA\u0351\u0351\u0351\u0351',
+        'Peer 4',
+        'Ada (id 9)',
+      ]),
     );
   const page = await app.page.evaluate(() => ({
     hurt: 'hurt' in window,

@@ -76,12 +76,12 @@ test(
     said.push('I will bring the tickets.', 'And the tent.');
     await expectSameConversation([adaAgain, benAgain, cleoAgain], said);
     await benAgain.saveScreenshots('reunion');
-    // Six joins and leaves, and as many leader changes, add no rows to the conversation.
+    // Six returns and leaves show only in election rows, which are not listed here.
     const notes = (await benAgain.rows()).filter(({ kind }) => kind !== 'message');
     expect(notes.map(({ text }) => text)).toEqual([
       t.rows.founded('Ada'),
-      t.rows.invited(['Ben'], 'Ada'),
-      t.rows.invited(['Cleo'], 'Ben'),
+      t.rows.joined(['Ben']),
+      t.rows.joined(['Cleo']),
     ]);
   },
 );

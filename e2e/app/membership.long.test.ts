@@ -69,7 +69,7 @@ test(
     await eve.untilOpen();
     await expect.poll(() => eve.messages('final')).toEqual(['Who comes along?']);
 
-    await ada.page.getByText(t.rows.invited(['Eve'], 'Ada')).waitFor();
+    await ada.page.getByText(t.rows.joined(['Eve'])).waitFor();
     await settled([ada, eve], { leader: 9, connected: 3 });
     await ben.statusWhere('Ben knows Eve', ({ members }) => members.some(({ id }) => id === 3));
     ben.send({ cmd: 'group-code' });

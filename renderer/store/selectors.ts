@@ -24,16 +24,10 @@ import { coloursOf, preferredColourOf } from './colours.ts';
 /** Most offline members that are listed by name, as in “Ben or Cleo”. */
 const AWAITED_MAX = 2;
 
-/**
- * The display name for a peer id. In a group whose ids were typed by users, members who share a name get their id appended, and an
- * unknown member is “Peer 3”. In other groups an unknown member is “Somebody new”.
- */
+/** The display name for a peer id. An unknown member is “Peer 3” in a group with typed ids, and otherwise “Somebody new”. */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
   const member = status === null ? undefined : memberWithId(status, id);
-  if (status !== null && member !== undefined) {
-    const needsId = hasTypedIds(status) && namesakesIn(status.members).has(selfOf(member));
-    return needsId ? withId(status, id) : authorName(status, member.key);
-  }
+  if (member !== undefined) return authorName(status, member.key);
   return status === null || hasTypedIds(status) ? `Peer ${id}` : t.people.newcomer;
 }
 

@@ -77,7 +77,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   return (
     <>
       {props.isBelowHistoryGap && <HistoryGapLine />}
-      {hasRun && <RunLine run={row.protocol} />}
+      {hasRun && <RunLine run={row.protocol} isFirst={above?.kind === 'message'} />}
       {day && <DayDivider day={formatDay(row.sentAt, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
@@ -101,7 +101,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           onToggle={props.onToggle}
         />
       )}
-      {protocol && end !== null && <RunLine run={end} />}
+      {protocol && end !== null && <RunLine run={end} isFirst={row.kind === 'message'} />}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
   );
@@ -183,8 +183,8 @@ function PlaceholderLine() {
   );
 }
 
-/** One summary line for any number of consecutive elections and voter set changes. */
-function RunLine({ run }: { readonly run: ProtocolSummary }) {
+/** One summary line for any number of consecutive elections and voter set changes. `isFirst`: the row above is a message. */
+function RunLine({ isFirst, run }: { readonly run: ProtocolSummary; readonly isFirst: boolean }) {
   const { from, to } = run;
   const words = useChat((state) => describeRun(state.status, run));
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);
@@ -195,6 +195,7 @@ function RunLine({ run }: { readonly run: ProtocolSummary }) {
       aria-label={`${numbers} ${words}`}
       data-seq={from}
       data-kind="protocol"
+      data-first={isFirst}
     >
       <Vote className="row-note-icon" size={14} aria-hidden />
       <RowNumber text={from === to ? numbers : `#${from}–${to}`} title={numbers} />

@@ -35,7 +35,7 @@ function names(): readonly (string | null)[] {
 
 test('member search ignores accents, works by keyboard, and reports no match', async () => {
   await openClub();
-  expect(names().slice(0, 4)).toEqual(['Ann', 'Ben', 'Bo', 'Çağla']);
+  expect(names().slice(0, 4)).toEqual(['Ann', 'Ben (id 2)', 'Bo', 'Çağla']);
   const search = within(people()).getByRole('searchbox', { name: 'Search people' });
   await userEvent.type(search, 'cag');
   expect(names()).toEqual(['Çağla']);

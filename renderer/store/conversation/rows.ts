@@ -325,9 +325,9 @@ function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): 
   if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
-  if (!isOne || status === null) return t.rows.joined(names);
-  // With typed ids, most peers join by a member's address, and nobody has invited them.
-  return t.rows[hasTypedIds(status) ? 'joinedThrough' : 'invited'](names, authorName(status, by));
+  // With typed ids, most peers join by address, with an invite that their app has found by itself.
+  if (!isOne || status === null || hasTypedIds(status)) return t.rows.joined(names);
+  return t.rows.invited(names, authorName(status, by));
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */

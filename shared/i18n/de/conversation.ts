@@ -41,8 +41,6 @@ export const conversation = {
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten`,
     invited: (people: readonly string[], by: string) =>
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, eingeladen von ${by}`,
-    joinedThrough: (people: readonly string[], by: string) =>
-      `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} über ${by} beigetreten`,
     uninvited: (people: readonly string[]) =>
       `${and(people)} ${plural(people.length, { one: 'ist', other: 'sind' })} beigetreten, und niemand hat sie eingeladen`,
     departed: (who: string) => `${who} hat die Gruppe verlassen`,

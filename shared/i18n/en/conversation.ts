@@ -40,7 +40,6 @@ export const conversation = {
     founded: (who: string) => `${who} started the group`,
     joined: (people: readonly string[]) => `${and(people)} joined`,
     invited: (people: readonly string[], by: string) => `${and(people)} joined, invited by ${by}`,
-    joinedThrough: (people: readonly string[], by: string) => `${and(people)} joined through ${by}`,
     uninvited: (people: readonly string[]) => `${and(people)} joined, and nobody has invited them`,
     departed: (who: string) => `${who} left`,
     retired: (by: string, who: string) => `${by} retired a device of ${who}`,
