@@ -71,6 +71,8 @@ export class MailAdmitter {
   #open: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
+  /** A request that was waiting when this peer started gets no delay: its push may be why the user has opened the app. */
+  #hasReadBacklog = false;
 
   constructor(deps: MailAdmitterDeps) {
     this.#deps = deps;
@@ -124,7 +126,7 @@ export class MailAdmitter {
       keys.nostr === author &&
       verifyAdmission(admission, verifySignature);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
-    const isLive = Math.abs(wallNow() - createdAt) < LIVE_MS;
+    const isLive = this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_MS;
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);
     const received = { ...request, createdAt, dueAt };
     this.#requests.set(
@@ -138,15 +140,16 @@ export class MailAdmitter {
    * Admits or refuses the waiting requests, the oldest first. Call it after the mail is applied, which may revoke or use up an invite.
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
-  async admit(isFlushing: boolean): Promise<number | null> {
+  async admit(skipsDelays: boolean): Promise<number | null> {
     const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
+    this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
       return null;
     let nextDueAt: number | null = null;
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
       const { admission, greetings, isLearner, keys, dueAt } = request;
-      if (!isFlushing && dueAt > monotonicNow()) {
+      if (!skipsDelays && dueAt > monotonicNow()) {
         nextDueAt = dueAt;
         break;
       }

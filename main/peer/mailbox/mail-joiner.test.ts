@@ -1,5 +1,6 @@
 /** When a joining peer rings the inviter's phone. */
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { DAY_MS } from '../../../shared/durations.ts';
 import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import { freshState } from '../../../shared/mailbox/state.ts';
 import { createIdentity } from '../keys/identity.ts';
@@ -21,11 +22,11 @@ const joinPush = {
 const dated = { preview: { description: '', pins: [] }, joinPushes: [joinPush], writtenAt: 1 };
 
 /** The relays store a request at once. `a` and `b` are read when the test says so, and `c` is down. */
-function guest({ isPageHidden = false, requestedAt = 0 } = {}) {
+function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const relays = ['a', 'b', 'c'];
-  const data = { ...freshState(0), joining: { relays, requestedAt } };
+  const data = { ...freshState(0), joining: { relays, requestedAt, ...joining } };
   const machine = new MailMachine(data);
   machine.pacing.isPageHidden = isPageHidden;
   const [ring, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
@@ -96,4 +97,18 @@ test('a request of an earlier run rings only once the relays have shown no welco
   joiner.trackUnanswered(true);
   await joiner.flush();
   expect(ring).toHaveBeenCalledOnce();
+});
+
+test.each([
+  [1, 0],
+  [3, 1],
+])('a guest who returns after %i days rings %i more times', async (days, rings) => {
+  const { joiner, read, ring } = guest({
+    requestedAt: Date.now() - days * DAY_MS,
+    notified: ['Ada'],
+  });
+  await read('a', dated);
+  joiner.trackUnanswered(true);
+  await joiner.flush();
+  expect(ring).toHaveBeenCalledTimes(rings);
 });

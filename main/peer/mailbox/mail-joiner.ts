@@ -76,6 +76,9 @@ export class MailJoiner {
     );
     const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
+    // A guest who is still waiting after days rings the members again.
+    if (!this.#isFirstRequest && wallNow() - requestedAt > REPOST_MS)
+      deps.state.updateJoin({ notified: undefined });
     // The greetings may have been posted with an earlier invite.
     if (this.#isFirstRequest) deps.greetings.markUnposted();
     const waitMs = deps.greetings.isDue

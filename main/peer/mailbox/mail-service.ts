@@ -414,7 +414,7 @@ export class MailService {
     this.#reader.adopt();
     this.#syncWithGroup();
     this.#bans.trackBan();
-    const admitAt = await this.#admitter.admit(isForced);
+    const admitAt = await this.#admitter.admit(isForced || state.machine.pacing.isPageHidden);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     this.#refusals.post();
     this.blobs.wake();

@@ -1,0 +1,48 @@
+/** When a member answers a join request. */
+import { expect, test, vi } from 'vitest';
+import { createIdentity } from '../keys/identity.ts';
+import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
+import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { MailAdmitter } from './mail-admitter.ts';
+import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
+
+const [ada, id] = [createIdentity(), new Uint8Array(16)];
+const invite = { ...createInvite(ada, { until: 0, uses: 0 }), used: 0, isRevoked: false };
+
+function request() {
+  const [guest, { key, tag }] = [createIdentity(), rendezvousOf(id, invite.key)];
+  const keys = signedMailKeys(mailIdentityOf(guest), {
+    id: 9,
+    key: guest.publicKey,
+    name: 'Mia',
+    address: '',
+  });
+  const admission = admissionFor(ticketOf(ada, invite), guest);
+  const content = sealJoinRequest({ admission, keys, isLearner: false, greetings: [] }, key);
+  return { author: keys.nostr, content, createdAt: Date.now(), tag };
+}
+
+test('the last of 25 devices waits for its turn, except with a request that it finds at its start', async () => {
+  const onAdmitted = vi.fn();
+  const admitter = new MailAdmitter({
+    core: { replica: { inspect: () => ({ commitIndex: 1 }), status: () => ({ progress: null }) } },
+    group: {
+      current: { id },
+      roster: { invites: new Map([[invite.key, invite]]), isMakerEntitled: () => true },
+      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
+    },
+    outbox: { trySendAutomatic: vi.fn() },
+    roster: {
+      view: { self: 24, devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })) },
+    },
+    sealer: { canSealFor: () => true },
+    state: { data: { seen: 0 } },
+    onAdmitted,
+  });
+  admitter.tags();
+  admitter.receive(request());
+  expect(await admitter.admit(false)).toBeNull();
+  admitter.receive(request());
+  expect(await admitter.admit(false)).not.toBeNull();
+  expect(onAdmitted).toHaveBeenCalledOnce();
+});
