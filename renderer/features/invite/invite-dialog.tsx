@@ -10,13 +10,13 @@ import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
-import { OfflineJoinOptions } from './offline-join-options.tsx';
+import { AddPhoneStep, OfflineJoinOptions } from './offline-join-options.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
@@ -24,7 +24,7 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
-import { TrustLine } from './trust-line.tsx';
+import { TrustLine, useWelcomePin } from './trust-line.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -91,6 +91,8 @@ function Invitation({
   const { openDialog } = useActions();
   const invites = useInvites();
   const { markCopied, make, own } = invites;
+  const pin = useWelcomePin(own?.link ?? '');
+  const [isCopied, setCopied] = useState(false);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
@@ -101,7 +103,7 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} />}
+      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} pin={pin} />}
       {reach === 'here' && works && <PageCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && <PhoneLimit link={own.link} onHere={onHere} />}
       {clock !== null && (
@@ -115,9 +117,14 @@ function Invitation({
           invite={own}
           self={self}
           onChange={make}
-          onCopy={markCopied}
+          onCopy={() => {
+            markCopied();
+            setCopied(true);
+            pin?.apply();
+          }}
         />
       )}
+      {works && isMailLink(own.link) && isSiteLink(own.link) && <AddPhoneStep isNext={isCopied} />}
       {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {reach === 'here' && <DiscoverableToggle />}
@@ -217,7 +224,7 @@ function CopyButton(props: {
   return (
     <div className="invite-link invite-action">
       <Button
-        look={worksRemotely ? 'primary' : 'plain'}
+        look={worksRemotely && copied !== 'yes' ? 'primary' : 'plain'}
         onClick={() => {
           onCopy();
           void copy();

@@ -2,23 +2,25 @@
 import { Smartphone } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
-import { DescriptionOffer } from './trust-line.tsx';
+import { DescriptionOffer, type WelcomePin } from './trust-line.tsx';
 
-export function OfflineJoinOptions({ link }: { readonly link: string }) {
+export function OfflineJoinOptions(props: {
+  readonly link: string;
+  readonly pin: WelcomePin | null;
+}) {
   return (
     <div className="invite-hosts">
       <p>{t.mailbox.invite.anyTime}</p>
       <div className="invite-others">
-        <DescriptionOffer link={link} />
-        {isSiteLink(link) && <AddPhoneButton />}
+        <DescriptionOffer {...props} />
       </div>
     </div>
   );
 }
 
-function AddPhoneButton() {
+/** `isNext`: the invitation has been copied. */
+export function AddPhoneStep({ isNext }: { readonly isNext: boolean }) {
   const { offerPairingLink, openDialog } = useActions();
   const isOffered = useChat(
     ({ app: { devices } }) =>
@@ -31,9 +33,12 @@ function AddPhoneButton() {
     openDialog({ kind: 'devices', returnTo: 'invite' });
   };
   return (
-    <Button onClick={add}>
-      <Smartphone size={16} aria-hidden />
-      {t.mailbox.invite.addPhone}
-    </Button>
+    <div className="invite-hosts">
+      <p>{t.mailbox.invite.whyPhone}</p>
+      <Button look={isNext ? 'primary' : 'plain'} onClick={add}>
+        <Smartphone size={16} aria-hidden />
+        {t.mailbox.invite.addPhone}
+      </Button>
+    </div>
   );
 }

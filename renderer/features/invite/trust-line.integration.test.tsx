@@ -63,13 +63,21 @@ describe.each([
     expect(document.activeElement).toBe(screen.getByRole('dialog'));
   });
 
-  test('the only member’s message becomes the welcome with one click', async () => {
+  test.each([
+    [['copy', 'copy'], [true]],
+    [['untick', 'copy'], []],
+    [
+      ['copy', 'untick'],
+      [true, false],
+    ],
+  ])('after %j, the pin of the only member’s message was set to %j', async (steps, pins) => {
     const row = textRow(1, { author: keyOf(1), text: 'Welcome! Rehearsal is on Tuesday' });
     const fake = await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, [row]);
-    await press('Pin “Welcome! Rehearsal is on…” for waiting guests');
-    expect(fake.requests.filter(({ name }) => name === 'pinMessage')).toMatchObject([
-      { args: { message: row.id, isOn: true } },
-    ]);
+    const box = screen.getByLabelText('Pin “Welcome! Rehearsal is on…” for waiting guests');
+    for (const step of steps) await (step === 'copy' ? press(t.invite.copy) : userEvent.click(box));
+    expect(fake.requests.filter(({ name }) => name === 'pinMessage')).toMatchObject(
+      pins.map((isOn) => ({ args: { message: row.id, isOn } })),
+    );
   });
 
   test('the offer stays after copying, and closing the editor keeps the draft', async () => {

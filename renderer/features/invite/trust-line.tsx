@@ -1,5 +1,5 @@
 /** Tells the inviter what access the link gives, and offers a welcome if the invite's preview is empty. */
-import { type MouseEvent, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -16,6 +16,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isMailLink, trustLineFor } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
 
 const QUOTE_LENGTH_MAX = 24;
@@ -40,7 +41,13 @@ function useOffersDescription(link: string): boolean {
   );
 }
 
-export function DescriptionOffer({ link }: { readonly link: string }) {
+export function DescriptionOffer({
+  link,
+  pin,
+}: {
+  readonly link: string;
+  readonly pin: WelcomePin | null;
+}) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
   const offersDescription = useOffersDescription(link);
   // The invite dialog, while the editor is open above it. Saving removes the button, so the focus returns to the dialog.
@@ -48,10 +55,17 @@ export function DescriptionOffer({ link }: { readonly link: string }) {
   useEffect(() => () => below?.focus(), [below]);
   return (
     <>
-      {offersDescription && (
-        <DescriptionButton
-          onWrite={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))}
+      {pin !== null && (
+        <ToggleField
+          label={t.mailbox.invite.pinWelcome(pin.quote)}
+          checked={pin.isOn}
+          onChange={pin.choose}
         />
+      )}
+      {offersDescription && pin?.isOn !== true && (
+        <Button onClick={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))}>
+          {t.mailbox.invite.welcome}
+        </Button>
       )}
       {below !== null && group !== undefined && (
         <DescriptionDialog key={group} group={group} onClose={() => setBelow(null)} />
@@ -60,25 +74,37 @@ export function DescriptionOffer({ link }: { readonly link: string }) {
   );
 }
 
-/** What the only member has written is meant for the guests, so pinning it is enough. */
-function DescriptionButton({ onWrite }: { readonly onWrite: (click: MouseEvent) => void }) {
+export interface WelcomePin {
+  /** The beginning of the message. */
+  readonly quote: string;
+  readonly isOn: boolean;
+  readonly choose: (isOn: boolean) => void;
+  /** Call it when the link is passed on. */
+  readonly apply: () => void;
+}
+
+/** What the only member has written is meant for the guests, so by default it is pinned for them. Null if there is nothing to pin. */
+export function useWelcomePin(link: string): WelcomePin | null {
   const { pinMessage } = useActions();
+  const offersDescription = useOffersDescription(link);
   const message = useChat((state) => founderMessageIn(state)?.id);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
+  const [isOn, setOn] = useState(true);
+  const [isApplied, setApplied] = useState(false);
   const line = sanitizeLine(concealSpoilers(text));
-  if (message === undefined || line === '')
-    return <Button onClick={onWrite}>{t.mailbox.invite.welcome}</Button>;
-  const quote =
-    line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line;
-  const pin = ({ currentTarget }: MouseEvent): void => {
-    currentTarget.closest('dialog')?.focus();
-    void pinMessage({ message, isOn: true });
+  if (message === undefined || line === '' || !(offersDescription || isApplied)) return null;
+  return {
+    quote: line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line,
+    isOn,
+    choose: (isWanted) => {
+      setOn(isWanted);
+      if (isApplied) void pinMessage({ message, isOn: isWanted });
+    },
+    apply: () => {
+      setApplied(true);
+      if (isOn && !isApplied) void pinMessage({ message, isOn });
+    },
   };
-  return (
-    <Button className="invite-pin" onClick={pin}>
-      {t.mailbox.invite.pinWelcome(quote)}
-    </Button>
-  );
 }
 
 function founderMessageIn(state: ChatState): TextRow | null {

@@ -12,9 +12,9 @@ export const mailbox = {
   mailbox: {
     title: 'Briefkasten',
     explained:
-      'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
+      'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu zwei Wochen.',
     explainedWithFiles:
-      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist einige Tage lang.',
+      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu zwei Wochen.',
     serversSee:
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
@@ -108,6 +108,7 @@ export const mailbox = {
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
       pinWelcome: (text) => `„${text}“ für wartende Gäste anheften`,
+      whyPhone: 'Damit Gäste nicht warten, wenn dieser Computer aus ist:',
       addPhone: 'Vom Handy aus hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
       grace:

@@ -13,9 +13,9 @@ export const mailbox = {
     title: 'Mailbox',
     /** Shown wherever the mailbox can be switched on. */
     explained:
-      'Messages for people who are away wait sealed on volunteers’ public servers, usually for some days.',
+      'Messages for people who are away wait sealed on volunteers’ public servers, usually for up to two weeks.',
     explainedWithFiles:
-      'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for some days.',
+      'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for up to two weeks.',
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise: 'A server may lose what it is given. That arrives when members are online together.',
@@ -109,6 +109,7 @@ export const mailbox = {
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
       pinWelcome: (text: string) => `Pin “${text}” for waiting guests`,
+      whyPhone: 'Before you close this computer, so that guests don’t wait for it:',
       addPhone: 'Let them in from your phone',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
       grace:
@@ -137,7 +138,7 @@ export const mailbox = {
     },
     fetching: 'Updating…',
     expired:
-      'Messages wait for two weeks. Any older ones that you missed arrive when a member opens Lockstep.',
+      'Messages wait for up to two weeks. Any older ones that you missed arrive when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',
   },
 };
