@@ -3,7 +3,7 @@
  * send. Sending is never blocked: a message that cannot become final yet is still accepted, and the status line says why
  * it is pending. A text stays visible until the peer accepts it; a refused text returns to the input.
  */
-import { Hourglass, SendHorizontal, X } from 'lucide-react';
+import { Hourglass, SendHorizontal, Smile, X } from 'lucide-react';
 import {
   type ClipboardEvent,
   type KeyboardEvent,
@@ -28,8 +28,9 @@ import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { insertAtCursor } from '../../ui/insert-text.ts';
 import { Keys } from '../../ui/keys.tsx';
+import { PopoverButton } from '../../ui/popover-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { EmojiButton } from '../emoji/emoji-button.tsx';
+import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { FormatBar, handleFormatKey } from '../formatting/format-bar.tsx';
 import { FormatHelp, useSpoilerWarning } from '../formatting/format-help.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
@@ -112,7 +113,25 @@ export function Composer({ hint }: { readonly hint: string }) {
         )}
         <Field field={field} id={id} compose={compose} completion={completion} />
         {/* A phone's keyboard has its own emoji. */}
-        {!isTouch && <EmojiButton field={field} />}
+        {!isTouch && (
+          <PopoverButton
+            Icon={Smile}
+            label={t.emoji.title}
+            className="composer-emoji"
+            popupClassName="menu reaction-choice"
+            side="top"
+            field={field}
+          >
+            {(close) => (
+              <QuickReactions
+                onChoose={(emoji) => {
+                  insertAtCursor(field.current, emoji);
+                  close();
+                }}
+              />
+            )}
+          </PopoverButton>
+        )}
         {records && text === '' && waiting.length === 0 && draftTarget?.kind !== 'edit' ? (
           <VoiceButton start={setRecording} />
         ) : (

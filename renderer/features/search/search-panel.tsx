@@ -2,9 +2,8 @@
  * Search-as-you-type over the whole conversation. The focus stays in the input: Enter and the arrow keys step through
  * the hits, and the conversation scrolls to each. Escape closes the search and restores the scroll position.
  */
-import { Popover } from '@base-ui/react/popover';
 import { CalendarDays, X } from 'lucide-react';
-import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { searchableTextOf } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
@@ -19,7 +18,7 @@ import { Button } from '../../ui/button.tsx';
 import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
+import { PopoverButton } from '../../ui/popover-button.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { describeList } from '../lists/list-summary.ts';
 import { usePlainWords } from '../touch/use-plain-words.ts';
@@ -37,6 +36,7 @@ export function SearchPanel(props: {
   const { at, hits, result, type, query } = search;
   const field = useModalFocus<HTMLInputElement>(true);
   const id = useId();
+  const today = useToday();
 
   useEffect(() => {
     const wanted = searching?.query ?? null;
@@ -86,7 +86,24 @@ export function SearchPanel(props: {
           value={query}
           onChange={(event) => search.type(event.target.value)}
         />
-        <DayButton field={field} onChoose={search.searchAndJump} />
+        {/* Jumps to a day's first message. A date can also be typed as a query. */}
+        <PopoverButton
+          Icon={CalendarDays}
+          label={t.search.toDay}
+          popupClassName="menu"
+          side="bottom"
+          field={field}
+        >
+          {(close) => (
+            <Calendar
+              today={today}
+              onChoose={(day) => {
+                search.searchAndJump(isoDateOf(day));
+                close();
+              }}
+            />
+          )}
+        </PopoverButton>
         <IconButton Icon={X} label={t.search.end} title={t.search.endHint} onClick={endSearch} />
       </div>
       <p className="search-count" role="status">
@@ -228,44 +245,5 @@ function Hints(props: {
         </li>
       ))}
     </ul>
-  );
-}
-
-/** Date picker that jumps to a day's first message. A date can also be typed as a query. */
-function DayButton(props: {
-  readonly field: RefObject<HTMLInputElement | null>;
-  readonly onChoose: (day: string) => void;
-}) {
-  const [isOpen, setOpen] = useState(false);
-  const today = useToday();
-  // Portal container: keeps the calendar inside its own region of the DOM.
-  const container = useRef<HTMLSpanElement>(null);
-  return (
-    <span ref={container}>
-      <Popover.Root open={isOpen} onOpenChange={setOpen}>
-        <Popover.Trigger className="icon-button" aria-label={t.search.toDay} title={t.search.toDay}>
-          <CalendarDays size={18} aria-hidden />
-        </Popover.Trigger>
-        <Popover.Portal container={container}>
-          <Popover.Positioner
-            className="menu-place"
-            positionMethod="fixed"
-            align="end"
-            sideOffset={4}
-          >
-            <SheetBackdrop onClose={() => setOpen(false)} />
-            <Popover.Popup className="menu" aria-label={t.search.toDay} finalFocus={props.field}>
-              <Calendar
-                today={today}
-                onChoose={(day) => {
-                  props.onChoose(isoDateOf(day));
-                  setOpen(false);
-                }}
-              />
-            </Popover.Popup>
-          </Popover.Positioner>
-        </Popover.Portal>
-      </Popover.Root>
-    </span>
   );
 }
