@@ -75,7 +75,16 @@ export function Composer({ hint }: { readonly hint: string }) {
   const { records } = useCapabilities();
 
   useTypeToFocus(field);
-  useComposerFocus(field, { draftTarget, isHidden, isRecording });
+  // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
+  const targetKey = draftTarget?.kind === 'edit' ? draftTarget.message : draftTarget;
+  // Focus the input when it appears, and when the user starts or ends a reply, an edit or a recording.
+  useEffect(() => {
+    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
+    if (isHidden || (isTouch && targetKey === null)) return;
+    field.current?.focus();
+    // Put the cursor at the end of a draft or of the text being edited.
+    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
+  }, [targetKey, field, isHidden, isRecording, isTouch]);
 
   return (
     <form
@@ -146,28 +155,6 @@ export function Composer({ hint }: { readonly hint: string }) {
   );
 }
 
-/** Focuses the input when it appears, and when the user starts or ends a reply, an edit or a recording. */
-function useComposerFocus(
-  field: RefObject<HTMLTextAreaElement | null>,
-  at: {
-    readonly draftTarget: DraftTarget | null;
-    readonly isHidden: boolean;
-    readonly isRecording: boolean;
-  },
-): void {
-  const { draftTarget, isHidden, isRecording } = at;
-  const isTouch = useIsTouch();
-  // While editing, each keystroke creates a new `draftTarget` object; its message id is stable.
-  const targetKey = draftTarget?.kind === 'edit' ? draftTarget.message : draftTarget;
-  useEffect(() => {
-    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
-    if (isHidden || (isTouch && targetKey === null)) return;
-    field.current?.focus();
-    // Put the cursor at the end of a draft or of the text being edited.
-    field.current?.setSelectionRange(TEXT_BYTES_MAX, TEXT_BYTES_MAX);
-  }, [targetKey, field, isHidden, isRecording, isTouch]);
-}
-
 function Field(props: {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   /** Prefix for the DOM ids of the suggestions and of the status line. */
@@ -179,10 +166,36 @@ function Field(props: {
   const group = useChat(
     (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
   );
-  const onKeyDown = useKeys(compose, completion.handleKey);
-  const onPaste = usePaste();
-  useContentHeight(field, compose.text);
+  const { draftTarget, send, text } = compose;
+  const { editLast, report, setDraftTarget } = useActions();
+  useContentHeight(field, text);
   const isTouch = useIsTouch();
+
+  /** The suggestion list gets each key first. */
+  function onKeyDown(event: KeyboardEvent<HTMLTextAreaElement>): void {
+    if (completion.handleKey(event)) return;
+    if (handleFormatKey(event.nativeEvent, event.currentTarget)) return;
+    if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(null);
+    else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
+    else if (isSendKey(event, isTouch)) send();
+    else return;
+    event.preventDefault();
+  }
+
+  /** Handles pasted spreadsheet cells, and an image that comes only as a URL. `DropZone` handles pasted files. */
+  function onPaste(event: ClipboardEvent<HTMLTextAreaElement>): void {
+    const { clipboardData, currentTarget } = event;
+    const cells = cellsIn(clipboardData);
+    if (cells !== null) {
+      event.preventDefault();
+      insertAtCursor(currentTarget, cells);
+      return;
+    }
+    const hasOnlyImageUrl =
+      clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
+    if (hasOnlyImageUrl) report(t.files.onlyAddress);
+  }
+
   return (
     <textarea
       ref={field}
@@ -198,7 +211,7 @@ function Field(props: {
         completion.chosen < 0 ? undefined : `${id}-offers-${completion.chosen}`
       }
       placeholder={isTouch ? t.composer.field : placeholderIn(group)}
-      value={compose.text}
+      value={text}
       onChange={({ target }) => {
         compose.change(target.value);
         completion.onCursorChange(target.selectionStart);
@@ -223,23 +236,6 @@ export function SendButton({ isReady }: { readonly isReady: boolean }) {
   );
 }
 
-/** Handles pasted spreadsheet cells, and an image that comes only as a URL. `DropZone` handles pasted files. */
-function usePaste(): (event: ClipboardEvent<HTMLTextAreaElement>) => void {
-  const { report } = useActions();
-  return (event) => {
-    const { clipboardData, currentTarget } = event;
-    const cells = cellsIn(clipboardData);
-    if (cells !== null) {
-      event.preventDefault();
-      insertAtCursor(currentTarget, cells);
-      return;
-    }
-    const hasOnlyImageUrl =
-      clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
-    if (hasOnlyImageUrl) report(t.files.onlyAddress);
-  };
-}
-
 /** Pasted spreadsheet cells without the trailing line break; null for any other clipboard content. */
 function cellsIn(clipboard: DataTransfer): string | null {
   const cells = clipboard.getData('text/plain').replace(/\r?\n$/, '');
@@ -254,24 +250,6 @@ export function placeholderIn(group: string): string {
 /** In touch mode Enter alone inserts a line break: a virtual keyboard has no other key for it, and can't be detected. */
 export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
   return event.key === 'Enter' && !event.shiftKey && (!isTouch || event.ctrlKey || event.metaKey);
-}
-
-/** Key handler of the input. The suggestion list gets each key first. */
-function useKeys(
-  { draftTarget, send, text }: ReturnType<typeof useCompose>,
-  handleKey: (event: KeyboardEvent) => boolean,
-): (event: KeyboardEvent<HTMLTextAreaElement>) => void {
-  const { setDraftTarget, editLast } = useActions();
-  const isTouch = useIsTouch();
-  return (event) => {
-    if (handleKey(event)) return;
-    if (handleFormatKey(event.nativeEvent, event.currentTarget)) return;
-    if (event.key === 'Escape' && draftTarget !== null) setDraftTarget(null);
-    else if (event.key === 'ArrowUp' && text === '' && draftTarget === null) editLast();
-    else if (isSendKey(event, isTouch)) send();
-    else return;
-    event.preventDefault();
-  };
 }
 
 /** Banner that shows which message is being replied to or edited. */
@@ -296,12 +274,7 @@ function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget })
 }
 
 /** The suggestion list. The focus stays in the input. */
-function Completions(props: {
-  readonly id: string;
-  readonly offered: readonly Completion[];
-  readonly chosen: number;
-  readonly choose: (completion: Completion) => void;
-}) {
+function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
   const { choose, chosen, id, offered } = props;
   const [first] = offered;
   return (

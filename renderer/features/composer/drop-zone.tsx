@@ -26,36 +26,7 @@ export function DropZone() {
   const group = useChat(({ app }) => over?.listed ?? app.selected);
   const refusal = useChat((state) => refusalIn(state, group));
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
-  useDrops({ group, isTaken: refusal === null, setOver });
-  usePastes(refusal === null);
-  if (over === null) return null;
-  const Sign = refusal === null ? Upload : Ban;
-  return (
-    <div className="drop-zone" data-refused={refusal !== null}>
-      <Sign size={32} aria-hidden />
-      <p>{refusal ?? t.files.dropFor(sanitizeLine(title))}</p>
-    </div>
-  );
-}
-
-/** Why a group cannot accept files now; null if it can. */
-function refusalIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
-  const group = app.groups.find((one) => one.ref === ref);
-  if (group === undefined) return t.files.noGroup;
-  const isShown = ref === app.selected;
-  if (isShown && removerIn(status) !== null) return t.files.closed;
-  const state = isShown ? phase.kind : group.state;
-  if (state === 'open') return null;
-  return state === 'ended' ? t.files.closed : t.files.notOpenYet;
-}
-
-interface Drops {
-  readonly group: GroupRef | null;
-  readonly isTaken: boolean;
-  readonly setOver: (over: Over | null) => void;
-}
-
-function useDrops({ group, isTaken, setOver }: Drops): void {
+  const isTaken = refusal === null;
   const { attachFiles, endSelection, report, selectGroup } = useActions();
   const isOwn = useOwnDrag();
   useListener(window, 'dragover', (event) => {
@@ -90,6 +61,36 @@ function useDrops({ group, isTaken, setOver }: Drops): void {
     attachFiles(files, group);
     if (groupBelow(event.target) !== null) void selectGroup({ group });
   });
+  // Files are attached to the draft even if they are pasted into the search or a dialog.
+  useListener(window, 'paste', (event) => {
+    const clipboard = event.clipboardData;
+    if (clipboard === null || event.defaultPrevented || !isTaken) return;
+    const { files, hasFolder } = pastedFilesIn(clipboard);
+    if (files.length === 0 && !hasFolder) return;
+    event.preventDefault();
+    if (hasFolder) report(t.files.noFolders);
+    attachFiles(files);
+  });
+
+  if (over === null) return null;
+  const Sign = isTaken ? Upload : Ban;
+  return (
+    <div className="drop-zone" data-refused={!isTaken}>
+      <Sign size={32} aria-hidden />
+      <p>{refusal ?? t.files.dropFor(sanitizeLine(title))}</p>
+    </div>
+  );
+}
+
+/** Why a group cannot accept files now; null if it can. */
+function refusalIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
+  const group = app.groups.find((one) => one.ref === ref);
+  if (group === undefined) return t.files.noGroup;
+  const isShown = ref === app.selected;
+  if (isShown && removerIn(status) !== null) return t.files.closed;
+  const state = isShown ? phase.kind : group.state;
+  if (state === 'open') return null;
+  return state === 'ended' ? t.files.closed : t.files.notOpenYet;
 }
 
 /** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */
@@ -105,20 +106,6 @@ function useOwnDrag(): RefObject<boolean> {
   useListener(window, 'pointermove', (event) => event.buttons === 0 && note(event));
   useListener(window, 'blur', note);
   return isOwn;
-}
-
-/** Attaches files to the draft even if they are pasted into the search or a dialog. */
-function usePastes(isTaken: boolean): void {
-  const { attachFiles, report } = useActions();
-  useListener(window, 'paste', (event) => {
-    const clipboard = event.clipboardData;
-    if (clipboard === null || event.defaultPrevented || !isTaken) return;
-    const { files, hasFolder } = pastedFilesIn(clipboard);
-    if (files.length === 0 && !hasFolder) return;
-    event.preventDefault();
-    if (hasFolder) report(t.files.noFolders);
-    attachFiles(files);
-  });
 }
 
 /** Inserts dropped text into the composer, wherever it was dropped. */
