@@ -1,7 +1,6 @@
 /** Picks the group to forward messages to, then switches to it so that the user sees the result. */
 import { useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { SendOutcome } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ForwardedMessage } from '../../store/chat-state.ts';
 import { forwardTargetsFor, type PaletteItem } from '../shell/palette-items.ts';
@@ -14,13 +13,13 @@ export function ForwardDialog(props: {
   readonly onClose: () => void;
 }) {
   const { messages, onClose } = props;
-  const { getFile, selectGroup } = useActions();
+  const { addLinkPreview, forwardFile, forwardText, getFile, selectGroup } = useActions();
   const [error, setError] = useState<string | null>(null);
-  const forward = useForwarding();
   const isBusy = useRef(false);
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
   const arrived = useRef(new Map<GroupRef, number>());
   const state = useChat((now) => now);
+  const from = state.app.selected;
 
   async function forwardTo(item: PaletteItem): Promise<void> {
     if (item.kind !== 'group' || isBusy.current) return;
@@ -45,9 +44,16 @@ export function ForwardDialog(props: {
     const states = await Promise.all(files.map((message) => getFile({ message })));
     const missing = states.filter((file) => file !== null && !isDownloaded(file));
     if (missing.length > 0) return t.forwarding.notHere(missing.length);
-    for (const message of rest) {
-      const outcome = await forward(message, group);
+    for (const { file, linkPreview, text } of rest) {
+      const outcome =
+        file === null || from === null
+          ? await forwardText({ group, text })
+          : await forwardFile({ from, message: file, to: group, text });
       if (!outcome.ok) return outcome.error.message;
+      if (linkPreview !== null) {
+        // Reuse the existing preview without contacting the site again.
+        void addLinkPreview({ group, message: outcome.value, preview: linkPreview });
+      }
       arrived.current.set(group, (arrived.current.get(group) ?? 0) + 1);
     }
     return null;
@@ -65,21 +71,4 @@ export function ForwardDialog(props: {
       error={error}
     />
   );
-}
-
-/** Sends a message of the selected group to another group. */
-function useForwarding(): (message: ForwardedMessage, group: GroupRef) => Promise<SendOutcome> {
-  const { addLinkPreview, forwardFile, forwardText } = useActions();
-  const from = useChat(({ app }) => app.selected);
-  return async ({ file, linkPreview, text }, group) => {
-    const outcome =
-      file === null || from === null
-        ? await forwardText({ group, text })
-        : await forwardFile({ from, message: file, to: group, text });
-    if (outcome.ok && linkPreview !== null) {
-      // Reuse the existing preview without contacting the site again.
-      void addLinkPreview({ group, message: outcome.value, preview: linkPreview });
-    }
-    return outcome;
-  };
 }

@@ -145,7 +145,7 @@ function MessageParts(
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const { author, captioned, first, isActive, isSelecting, name, self, time, words } = props;
+  const { author, captioned, first, isActive, isSelecting, name, self, time, topic, words } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
   // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
@@ -161,9 +161,21 @@ function MessageParts(
     />
   );
   const head = first && (
-    <MessageHead {...props} time={isTouch ? null : time} written={written} isActive={isActive} />
+    <header className="row-head">
+      <bdi className="row-author">{name}</bdi>
+      {/* A bubble has the time at its end. */}
+      {!isTouch && (
+        <time className="row-time" dateTime={isoTime(props.sentAt)} title={written}>
+          {time}
+        </time>
+      )}
+      {props.arrivedAt !== undefined && (
+        <span className="row-arrived">{describeArrival(props)}</span>
+      )}
+      {topic !== undefined && <TopicLabel topic={topic} isTabbable={isActive} />}
+    </header>
   );
-  const body = <MessageBody {...props} isActive={isActive} />;
+  const body = <MessageBody {...props} />;
   return (
     <>
       {!isTouch && number}
@@ -197,31 +209,6 @@ function MessageParts(
         </>
       )}
     </>
-  );
-}
-
-function MessageHead(
-  props: MessageLineProps & {
-    /** Null in a bubble, which has the time at its end. */
-    readonly time: string | null;
-    readonly written: string;
-    readonly isActive: boolean;
-  },
-) {
-  const { isActive, name, sentAt, time, topic, written } = props;
-  return (
-    <header className="row-head">
-      <bdi className="row-author">{name}</bdi>
-      {time !== null && (
-        <time className="row-time" dateTime={isoTime(sentAt)} title={written}>
-          {time}
-        </time>
-      )}
-      {props.arrivedAt !== undefined && (
-        <span className="row-arrived">{describeArrival(props)}</span>
-      )}
-      {topic !== undefined && <TopicLabel topic={topic} isTabbable={isActive} />}
-    </header>
   );
 }
 

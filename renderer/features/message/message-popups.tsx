@@ -167,6 +167,7 @@ function OpenedPopup(props: PopupProps) {
   const { message } = opened;
   const { setDraftTarget, react } = useActions();
   const isAnswerable = useChat(({ status }) => canSendToGroup(status));
+  const isClosed = useChat(isInClosedTopic);
   const isTouch = useIsTouch();
   useReturnFocus();
   if (opened.kind === 'details') return <MessageDetails message={message} onClose={onClose} />;
@@ -187,14 +188,27 @@ function OpenedPopup(props: PopupProps) {
           <Menu.Positioner {...place} sideOffset={4}>
             <SheetBackdrop onClose={onClose} />
             <Menu.Popup className="menu" aria-label={t.message.actions} finalFocus={false}>
-              {isTouch && <SheetExcerpt message={message} />}
+              {/* Repeats the message, which the sheet may cover. Screen readers have just read it. */}
+              {isTouch && (
+                <div aria-hidden>
+                  <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.content)} />
+                </div>
+              )}
               {isAnswerable && isTouch && <ReactionItems message={message} onMore={showEmoji} />}
               {/* The action buttons beside the menu button already offer reply and react. */}
               {isAnswerable && !(anchor instanceof HTMLElement) && (
-                <FirstItems
-                  onReply={() => setDraftTarget({ kind: 'reply', message: message.id })}
-                  onReact={isTouch ? null : showEmoji}
-                />
+                <Menu.Group className="menu-group">
+                  {!isClosed && (
+                    <MenuItem
+                      Icon={CornerUpLeft}
+                      label={t.message.reply}
+                      onClick={() => setDraftTarget({ kind: 'reply', message: message.id })}
+                    />
+                  )}
+                  {!isTouch && (
+                    <MenuItem Icon={SmilePlus} label={t.message.react} onClick={showEmoji} />
+                  )}
+                </Menu.Group>
               )}
               <MenuItems message={message} onOpen={onOpen} />
             </Menu.Popup>
@@ -225,33 +239,6 @@ function OpenedPopup(props: PopupProps) {
         </Popover.Positioner>
       </Popover.Portal>
     </Popover.Root>
-  );
-}
-
-/** Repeats the message, which the sheet may cover. Hidden from screen readers, which have just read the message. */
-function SheetExcerpt({ message }: { readonly message: TextRow }) {
-  return (
-    <div aria-hidden>
-      <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.content)} />
-    </div>
-  );
-}
-
-/** The most used items: reply and react. */
-function FirstItems(props: {
-  readonly onReply: () => void;
-  readonly onReact: (() => void) | null;
-}) {
-  const isClosed = useChat(isInClosedTopic);
-  return (
-    <Menu.Group className="menu-group">
-      {!isClosed && (
-        <MenuItem Icon={CornerUpLeft} label={t.message.reply} onClick={props.onReply} />
-      )}
-      {props.onReact !== null && (
-        <MenuItem Icon={SmilePlus} label={t.message.react} onClick={props.onReact} />
-      )}
-    </Menu.Group>
   );
 }
 
@@ -325,7 +312,22 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
         )}
       </Menu.Group>
       <Menu.Group className="menu-group">
-        <LastItems message={message} onOpen={onOpen} />
+        {isChangeable(status, message) && (
+          <MenuItem
+            Icon={Trash2}
+            label={t.message.delete}
+            isDestructive
+            onClick={() => onOpen({ kind: 'deletion', message })}
+          />
+        )}
+        {isHideable(status, message) && (
+          <MenuItem
+            Icon={EyeOff}
+            label={t.message.hide}
+            isDestructive
+            onClick={() => onOpen({ kind: 'hiding', message })}
+          />
+        )}
       </Menu.Group>
     </>
   );
@@ -355,31 +357,6 @@ function RareItems({ message, onOpen }: MenuItemsProps) {
         label={t.common.details}
         onClick={() => onOpen({ kind: 'details', message })}
       />
-    </>
-  );
-}
-
-/** The destructive items: delete and hide. */
-function LastItems({ message, onOpen }: MenuItemsProps) {
-  const status = useChat((state) => state.status);
-  return (
-    <>
-      {isChangeable(status, message) && (
-        <MenuItem
-          Icon={Trash2}
-          label={t.message.delete}
-          isDestructive
-          onClick={() => onOpen({ kind: 'deletion', message })}
-        />
-      )}
-      {isHideable(status, message) && (
-        <MenuItem
-          Icon={EyeOff}
-          label={t.message.hide}
-          isDestructive
-          onClick={() => onOpen({ kind: 'hiding', message })}
-        />
-      )}
     </>
   );
 }
