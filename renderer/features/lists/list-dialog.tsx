@@ -2,7 +2,6 @@
 import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import type { List } from '../../../shared/record/list.ts';
 import { describeCount } from '../../../shared/view/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import { authorName } from '../../store/selectors.ts';
@@ -14,17 +13,14 @@ import { useMessage } from '../message/quote.tsx';
 import { labelOf } from './list-card.tsx';
 import { OptionForm } from './list-form.tsx';
 
-interface ListDialogProps {
+export function ListDialog(props: {
+  readonly kind: 'add-option' | 'close-list' | 'list-result';
   readonly message: MessageId;
   readonly onClose: () => void;
-}
-
-export function ListDialog({
-  kind,
-  ...props
-}: ListDialogProps & { readonly kind: 'add-option' | 'close-list' | 'list-result' }) {
-  const { onClose } = props;
-  const row = useMessage(props.message);
+}) {
+  const { kind, message, onClose } = props;
+  const { closeList, report } = useActions();
+  const row = useMessage(message);
   const list = row?.content.kind === 'text' ? row.content.list : undefined;
   // The list was deleted, hidden or closed meanwhile.
   const isOver =
@@ -32,32 +28,22 @@ export function ListDialog({
   useEffect(() => {
     if (isOver) onClose();
   }, [isOver, onClose]);
-  if (list === undefined) return null;
-  if (kind === 'add-option') return <OptionForm {...props} list={list} />;
-  return kind === 'close-list' ? (
-    <ClosingDialog {...props} />
-  ) : (
-    <ResultDialog list={list} onClose={onClose} />
-  );
-}
-
-function ClosingDialog({ message, onClose }: ListDialogProps) {
-  const { closeList, report } = useActions();
 
   async function close(): Promise<void> {
     const closed = await closeList({ message });
     if (!closed.ok) report(closed.error.message);
   }
 
-  return (
-    <Dialog title={t.lists.closeTitle} onClose={onClose}>
-      <p>{t.lists.closeWords}</p>
-      <ConfirmButtons label={t.lists.closeIt} onConfirm={() => void close()} onClose={onClose} />
-    </Dialog>
-  );
-}
-
-function ResultDialog({ list, onClose }: { readonly list: List; readonly onClose: () => void }) {
+  if (list === undefined) return null;
+  if (kind === 'add-option') return <OptionForm {...props} list={list} />;
+  if (kind === 'close-list') {
+    return (
+      <Dialog title={t.lists.closeTitle} onClose={onClose}>
+        <p>{t.lists.closeWords}</p>
+        <ConfirmButtons label={t.lists.closeIt} onConfirm={() => void close()} onClose={onClose} />
+      </Dialog>
+    );
+  }
   return (
     <Dialog title={t.lists.showAll} onClose={onClose}>
       {list.options.map((option) => (
