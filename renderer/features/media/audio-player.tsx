@@ -32,7 +32,7 @@ const KEY_SECONDS = 5;
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function AudioAttachment(props: AttachmentStateProps) {
   const { file, isTabbable, message, state } = props;
-  const { fetchFile } = useActions();
+  const { fetchFile, markPlayed } = useActions();
   const group = useChat(({ app }) => app.selected);
   const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
   const length = useLength(address);
@@ -43,7 +43,12 @@ export function AudioAttachment(props: AttachmentStateProps) {
     setAwaited(false);
     play(address, title);
   }, [address, isAwaited, title]);
-  const isNew = useIsUnplayed(props, address);
+  // A voice message is new until the user first plays it.
+  const isNew = isVoice(file) && state?.isPlayedOrOwn === false;
+  const isPlaying = usePlayer((now) => now.isOn && now.address === address);
+  useEffect(() => {
+    if (isNew && isPlaying) void markPlayed({ message });
+  }, [markPlayed, isNew, isPlaying, message]);
   const above = useChat((chat) => (isVoice(file) ? voiceAbove(chat, message) : null));
   useEffect(() => {
     if (address === null || above === null) return undefined;
@@ -79,20 +84,6 @@ function DownloadHint(props: AttachmentStateProps & { readonly isAwaited: boolea
     return isVoice(file) && isDownloaded(state) ? null : t.files.size(file.size);
   if (state.sources > 0 || isAwaited) return <DownloadProgress {...props} state={state} />;
   return t.files.size(file.size);
-}
-
-/** True for a voice message until the user first plays it. */
-function useIsUnplayed(
-  { file, message, state }: AttachmentStateProps,
-  address: string | null,
-): boolean {
-  const { markPlayed } = useActions();
-  const isNew = isVoice(file) && state?.isPlayedOrOwn === false;
-  const isPlaying = usePlayer((now) => now.isOn && now.address === address);
-  useEffect(() => {
-    if (isNew && isPlaying) void markPlayed({ message });
-  }, [markPlayed, isNew, isPlaying, message]);
-  return isNew;
 }
 
 /** Player for an unsent attachment. */

@@ -79,6 +79,16 @@ export function Lightbox(props: ViewerProps) {
   const show = (other: MessageId | null): void => {
     if (other !== null) onShow(other);
   };
+  const stepButton = (side: 'after' | 'before') => (
+    <IconButton
+      className="viewer-turn"
+      Icon={side === 'before' ? ChevronLeft : ChevronRight}
+      size={24}
+      data-side={side}
+      label={t.files[side]}
+      onClick={() => show(props[side])}
+    />
+  );
   const onKeyDown = ({ ctrlKey, defaultPrevented, key, metaKey, target }: KeyboardEvent): void => {
     // Arrow keys seek in a video and pan a zoomed picture.
     if (target instanceof HTMLVideoElement || defaultPrevented) return;
@@ -109,8 +119,8 @@ export function Lightbox(props: ViewerProps) {
               reduced={isText(row) ? row.content.reduced : undefined}
               isTabbable
             />
-            <StepButton side="before" to={before} onStep={show} />
-            <StepButton side="after" to={after} onStep={show} />
+            {before !== null && stepButton('before')}
+            {after !== null && stepButton('after')}
           </div>
           {row.content.kind === 'text' && row.content.text !== '' && (
             <p className="viewer-words">
@@ -135,17 +145,11 @@ function LightboxContent(props: AttachmentProps) {
   const reducedUrl = useReducedUrl(props.reduced);
   const thumbnail = file.thumbnail.length > 0 ? thumbnailDataUrl(file.thumbnail) : null;
   const Progress = file.media === 'picture' ? MissingPictureHint : DownloadProgress;
+  const picture = { file, message, state, words };
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
-        <ZoomedPicture
-          file={file}
-          message={message}
-          state={state}
-          words={words}
-          address={reducedUrl}
-          standIn={thumbnail}
-        />
+        <ZoomedPicture {...picture} address={reducedUrl} standIn={thumbnail} />
         <div className="picture-state viewer-note">
           <MissingPictureHint {...props} state={state} />
         </div>
@@ -165,10 +169,7 @@ function LightboxContent(props: AttachmentProps) {
   if (isDownloaded(state) && !isRefused) {
     return (
       <ZoomedPicture
-        file={file}
-        message={message}
-        state={state}
-        words={words}
+        {...picture}
         standIn={reducedUrl ?? thumbnail}
         address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
         onError={() => setRefused(true)}
@@ -230,26 +231,5 @@ function ViewerHead(
       <IconButton Icon={MessageSquare} label={t.message.show} onClick={onGo} />
       <IconButton Icon={X} size={20} label={t.common.close} onClick={onClose} />
     </header>
-  );
-}
-
-/** The previous or next button. */
-function StepButton(props: {
-  readonly side: 'after' | 'before';
-  readonly to: MessageId | null;
-  readonly onStep: (to: MessageId) => void;
-}) {
-  const { onStep, side, to } = props;
-  if (to === null) return null;
-  const Icon = side === 'before' ? ChevronLeft : ChevronRight;
-  return (
-    <IconButton
-      className="viewer-turn"
-      Icon={Icon}
-      size={24}
-      data-side={side}
-      label={t.files[side]}
-      onClick={() => onStep(to)}
-    />
   );
 }

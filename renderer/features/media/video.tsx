@@ -72,11 +72,21 @@ export function Video(props: AttachmentStateProps) {
         </>
       ) : (
         !(isHere && isOn) && (
-          <PlayButton
-            label={length === null ? t.files.size(file.size) : formatMediaDuration(length)}
-            isTabbable={isTabbable}
-            onPress={start}
-          />
+          <button
+            type="button"
+            className="video-start"
+            aria-label={t.sound.play}
+            title={t.sound.play}
+            tabIndex={isTabbable ? 0 : -1}
+            onClick={start}
+          >
+            <span className="sound-play">
+              <Play size={20} aria-hidden />
+            </span>
+            <span className="video-words">
+              {length === null ? t.files.size(file.size) : formatMediaDuration(length)}
+            </span>
+          </button>
         )
       )}
       {isHere && (
@@ -90,29 +100,6 @@ export function Video(props: AttachmentStateProps) {
         />
       )}
     </figure>
-  );
-}
-
-function PlayButton(props: {
-  /** The duration or the file size. */
-  readonly label: string;
-  readonly isTabbable: boolean;
-  readonly onPress: () => void;
-}) {
-  return (
-    <button
-      type="button"
-      className="video-start"
-      aria-label={t.sound.play}
-      title={t.sound.play}
-      tabIndex={props.isTabbable ? 0 : -1}
-      onClick={props.onPress}
-    >
-      <span className="sound-play">
-        <Play size={20} aria-hidden />
-      </span>
-      <span className="video-words">{props.label}</span>
-    </button>
   );
 }
 

@@ -29,6 +29,8 @@ export function ZoomedPicture(
   const { drawn, onLoad } = useDrawn(url);
   const { file, standIn } = props;
   const isZoomed = zoom.factor > 1;
+  // Touch mode hides the zoom percentage: a photo that fills a phone's screen is at about 10%, which looks like a stalled download.
+  const isTouch = useIsTouch();
   return (
     <>
       <div ref={frame} className="zoom-frame" data-zoomed={isZoomed} {...pointers}>
@@ -60,40 +62,27 @@ export function ZoomedPicture(
           />
         )}
       </div>
-      <ZoomButtons isLargest={isLargest} isZoomed={isZoomed} press={press} scale={scale} />
+      <div className="zoom-buttons">
+        <IconButton
+          Icon={Minus}
+          size={16}
+          label={t.zoom.out}
+          title={`${t.zoom.out} (−)`}
+          aria-disabled={!isZoomed}
+          onClick={() => press('-')}
+        />
+        {!isTouch && (
+          <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * scale))}</output>
+        )}
+        <IconButton
+          Icon={Plus}
+          size={16}
+          label={t.zoom.in}
+          title={`${t.zoom.in} (+)`}
+          aria-disabled={isLargest}
+          onClick={() => press('+')}
+        />
+      </div>
     </>
-  );
-}
-
-function ZoomButtons(
-  props: Pick<ReturnType<typeof useZoom>, 'isLargest' | 'press' | 'scale'> & {
-    readonly isZoomed: boolean;
-  },
-) {
-  const { isLargest, isZoomed, press, scale } = props;
-  // Touch mode hides the zoom percentage: a photo that fills a phone's screen is at about 10%, which looks like a stalled download.
-  const isTouch = useIsTouch();
-  return (
-    <div className="zoom-buttons">
-      <IconButton
-        Icon={Minus}
-        size={16}
-        label={t.zoom.out}
-        title={`${t.zoom.out} (−)`}
-        aria-disabled={!isZoomed}
-        onClick={() => press('-')}
-      />
-      {!isTouch && (
-        <output aria-label={t.zoom.size}>{t.zoom.percent(Math.round(100 * scale))}</output>
-      )}
-      <IconButton
-        Icon={Plus}
-        size={16}
-        label={t.zoom.in}
-        title={`${t.zoom.in} (+)`}
-        aria-disabled={isLargest}
-        onClick={() => press('+')}
-      />
-    </div>
   );
 }
