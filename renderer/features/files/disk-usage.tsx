@@ -1,7 +1,8 @@
 /** Disk usage and quota for the files of all groups. */
-import { useEffect, useState } from 'react';
-import { FILE_QUOTAS_GB, type FileUsage, type Settings } from '../../../shared/ipc/contract.ts';
+import { useCallback } from 'react';
+import { FILE_QUOTAS_GB, type Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Select } from '../../ui/select.tsx';
 
@@ -10,7 +11,11 @@ export function DiskUsageSection(props: {
   readonly choose: (part: Partial<Settings>) => void;
 }) {
   const { choose, settings } = props;
-  const room = useFileRoom(settings.fileRoom);
+  const { getDiskUsage } = useActions();
+  const files = useChat((state) => state.files);
+  // oxlint-disable-next-line react/exhaustive-deps -- Reloads when files are added or removed, and when the quota changes.
+  const load = useCallback(() => getDiskUsage(), [files, getDiskUsage, settings.fileRoom]);
+  const room = useAsyncValue(load);
   const texts = t.settings.files;
   return (
     <fieldset className="settings-part">
@@ -31,21 +36,4 @@ export function DiskUsageSection(props: {
       )}
     </fieldset>
   );
-}
-
-/** Reloads when files are added or removed, and when the quota changes. */
-function useFileRoom(limit: number): FileUsage | null {
-  const { getDiskUsage } = useActions();
-  const files = useChat((state) => state.files);
-  const [room, setRoom] = useState<FileUsage | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    void getDiskUsage().then((answer) => {
-      if (isCurrent) setRoom(answer);
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [files, getDiskUsage, limit]);
-  return room;
 }
