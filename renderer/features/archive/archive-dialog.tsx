@@ -1,7 +1,6 @@
 /** Shows the archive that is attached to a message. The importer's name comes from the signed message, never from the file. */
 import { Info } from 'lucide-react';
 import { useCallback, useEffect } from 'react';
-import type { Archive } from '../../../shared/archive/archive.ts';
 import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
 import { readArchiveFile } from '../../../shared/archive/read-export.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
@@ -63,10 +62,20 @@ function Contents(props: {
   );
   if (task.kind === 'running') return <FileProgress words={t.archive.opening} />;
   if (task.kind === 'done' && task.value.ok) {
+    const archive = task.value.value;
+    const attachments = countAttachments(archive);
+    const facts = [t.archive.count(archive.messages.length), describeSpan(archive)];
+    if (attachments > 0) facts.push(t.archive.attachments(attachments));
     return (
       <>
-        <Origin archive={task.value.value} bringer={bringer} />
-        <ArchiveReader messages={task.value.value.messages} />
+        <div className="archive-origin">
+          <Info size={16} aria-hidden />
+          <div>
+            <p>{t.archive.broughtBy(bringer, archive.source)}</p>
+            <p className="archive-facts">{facts.join(' · ')}</p>
+          </div>
+        </div>
+        <ArchiveReader messages={archive.messages} />
       </>
     );
   }
@@ -83,20 +92,5 @@ function Contents(props: {
         <Button onClick={() => void saveFileOf(message)}>{t.files.save}</Button>
       </div>
     </>
-  );
-}
-
-function Origin({ archive, bringer }: { readonly archive: Archive; readonly bringer: string }) {
-  const attachments = countAttachments(archive);
-  const facts = [t.archive.count(archive.messages.length), describeSpan(archive)];
-  if (attachments > 0) facts.push(t.archive.attachments(attachments));
-  return (
-    <div className="archive-origin">
-      <Info size={16} aria-hidden />
-      <div>
-        <p>{t.archive.broughtBy(bringer, archive.source)}</p>
-        <p className="archive-facts">{facts.join(' · ')}</p>
-      </div>
-    </div>
   );
 }

@@ -33,6 +33,8 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
     if (hits?.[0] !== undefined) setDestination({ index: hits[0], isHit: true });
   }, [hits]);
   const at = destination.isHit ? (hits?.indexOf(destination.index) ?? -1) : -1;
+  const count = hits?.length ?? 0;
+  const counted = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count);
   function step(by: 1 | -1): void {
     const index = hits?.at(at === -1 ? 0 : (at + by) % hits.length);
     if (index !== undefined) setDestination({ index, isHit: true });
@@ -51,7 +53,15 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
             if (key === 'Enter') step(shiftKey ? -1 : 1);
           }}
         />
-        {isSearching && <HitButtons count={hits?.length ?? null} at={at} onStep={step} />}
+        {isSearching && (
+          <>
+            <span className="archive-hits" role="status">
+              {hits === null ? t.archive.searching : counted}
+            </span>
+            <IconButton Icon={ChevronUp} label={t.archive.previousHit} onClick={() => step(-1)} />
+            <IconButton Icon={ChevronDown} label={t.archive.nextHit} onClick={() => step(1)} />
+          </>
+        )}
         {!isSearching && <Months messages={messages} month={month} onGo={setDestination} />}
       </div>
       <ArchiveList
@@ -61,25 +71,6 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
         onGo={setDestination}
         onScroll={(index) => setMonth(monthOf(messages[index]))}
       />
-    </>
-  );
-}
-
-/** `count` is null while the search runs. */
-function HitButtons(props: {
-  readonly count: number | null;
-  readonly at: number;
-  readonly onStep: (by: 1 | -1) => void;
-}) {
-  const { at, count, onStep } = props;
-  const counted = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count ?? 0);
-  return (
-    <>
-      <span className="archive-hits" role="status">
-        {count === null ? t.archive.searching : counted}
-      </span>
-      <IconButton Icon={ChevronUp} label={t.archive.previousHit} onClick={() => onStep(-1)} />
-      <IconButton Icon={ChevronDown} label={t.archive.nextHit} onClick={() => onStep(1)} />
     </>
   );
 }
