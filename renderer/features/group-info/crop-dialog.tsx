@@ -90,7 +90,19 @@ function Cropper({
       >
         <canvas ref={canvas} width={PIXELS} height={PIXELS} />
       </div>
-      <ZoomSlider zoom={crop.zoom} onZoom={(zoom) => setCrop(zoomedCrop(photo, crop, zoom))} />
+      <div className="crop-zoom">
+        <ZoomOut size={18} aria-hidden />
+        <input
+          type="range"
+          aria-label={t.pictures.zoom}
+          min={1}
+          max={ZOOM_MAX}
+          step={0.1}
+          value={crop.zoom}
+          onChange={({ target }) => setCrop(zoomedCrop(photo, crop, target.valueAsNumber))}
+        />
+        <ZoomIn size={18} aria-hidden />
+      </div>
       <p id={hint} className="crop-hint">
         {t.pictures.hint} <span className="crop-keys">{t.pictures.keys}</span> {t.pictures.privacy}
       </p>
@@ -102,24 +114,6 @@ function Cropper({
         </Button>
       </div>
     </>
-  );
-}
-
-function ZoomSlider(props: { readonly zoom: number; readonly onZoom: (zoom: number) => void }) {
-  return (
-    <div className="crop-zoom">
-      <ZoomOut size={18} aria-hidden />
-      <input
-        type="range"
-        aria-label={t.pictures.zoom}
-        min={1}
-        max={ZOOM_MAX}
-        step={0.1}
-        value={props.zoom}
-        onChange={({ target }) => props.onZoom(target.valueAsNumber)}
-      />
-      <ZoomIn size={18} aria-hidden />
-    </div>
   );
 }
 

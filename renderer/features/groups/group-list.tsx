@@ -187,7 +187,8 @@ function GroupLine(props: {
   readonly onChoose: () => void;
 }) {
   const { group, isSelected } = props;
-  const { trouble } = group;
+  const { newest, trouble } = group;
+  const today = useToday();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
   const hasFiles = useChat(({ draftAttachments }) =>
@@ -216,13 +217,32 @@ function GroupLine(props: {
             onClick={props.onChoose}
           >
             <GroupAvatar group={group} size="large" />
-            <GroupHead group={group} />
+            <span className="group-top">
+              <bdi className="group-name">{sanitizeLine(group.name)}</bdi>
+              {muted && (
+                <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
+              )}
+              {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
+              {newest !== null && (
+                <time className="group-time">{formatBrief(newest.sentAt, today)}</time>
+              )}
+            </span>
             <span className="group-bottom">
               {(group.hasDraft || hasFiles) && !isSelected && (
                 <span className="group-draft">{t.groups.draft}</span>
               )}
               <GroupWords group={group} />
-              {unread > 0 && <UnreadBadges unread={unread} isMentioned={group.mentions > 0} />}
+              {unread > 0 && group.mentions > 0 && (
+                <span className="group-calls" title={t.groups.called}>
+                  @<span className="sr-only"> {t.groups.calledAloud}</span>
+                </span>
+              )}
+              {unread > 0 && (
+                <span className="group-unread">
+                  {unread > UNREAD_SHOWN_MAX ? `${UNREAD_SHOWN_MAX}+` : unread}
+                  <span className="sr-only"> {t.groups.newAloud}</span>
+                </span>
+              )}
               {unread === 0 && group.isMarkedUnread && (
                 <span
                   className="group-unread group-marked"
@@ -243,22 +263,6 @@ function GroupLine(props: {
         </ContextMenu.Portal>
       </ContextMenu.Root>
     </li>
-  );
-}
-
-/** The group's name, its mute and pin icons, and the time of its last message. */
-function GroupHead({ group }: { readonly group: GroupCard }) {
-  const { newest } = group;
-  const today = useToday();
-  return (
-    <span className="group-top">
-      <bdi className="group-name">{sanitizeLine(group.name)}</bdi>
-      {hasReducedNotifications(group) && (
-        <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
-      )}
-      {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
-      {newest !== null && <time className="group-time">{formatBrief(newest.sentAt, today)}</time>}
-    </span>
   );
 }
 
@@ -294,21 +298,4 @@ function stateOf(state: GroupCard['state']): string {
  */
 function shortName(name: string): string {
   return sanitizeLine(truncateWithEllipsis(name, NAME_LENGTH));
-}
-
-function UnreadBadges(props: { readonly unread: number; readonly isMentioned: boolean }) {
-  const { isMentioned, unread } = props;
-  return (
-    <>
-      {isMentioned && (
-        <span className="group-calls" title={t.groups.called}>
-          @<span className="sr-only"> {t.groups.calledAloud}</span>
-        </span>
-      )}
-      <span className="group-unread">
-        {unread > UNREAD_SHOWN_MAX ? `${UNREAD_SHOWN_MAX}+` : unread}
-        <span className="sr-only"> {t.groups.newAloud}</span>
-      </span>
-    </>
-  );
 }

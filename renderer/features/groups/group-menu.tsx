@@ -49,13 +49,27 @@ export function GroupMenuItems(props: {
   readonly isShort?: boolean;
 }) {
   const { group, isShort = false } = props;
+  const { openDialog } = useActions();
   const { notifies } = useCapabilities();
   const isSelected = useChat((state) => state.app.selected === group.ref);
   // A group that is being joined has no stored settings yet.
   const hasSettings = group.state !== 'joining';
   return (
     <>
-      {isSelected && group.state === 'open' && <ContentItems />}
+      {isSelected && group.state === 'open' && (
+        <Menu.Group className="menu-group">
+          <MenuItem
+            Icon={Info}
+            label={t.groupInfo.title}
+            onClick={() => openDialog({ kind: 'group-info' })}
+          />
+          <MenuItem
+            Icon={Images}
+            label={t.gallery.title}
+            onClick={() => openDialog({ kind: 'gallery' })}
+          />
+        </Menu.Group>
+      )}
       <Menu.Group className="menu-group">
         {hasSettings && !isShort && <MarkItems group={group} />}
         {hasSettings && <MuteMenu group={group} />}
@@ -71,25 +85,6 @@ export function GroupMenuItems(props: {
         )}
       </Menu.Group>
     </>
-  );
-}
-
-/** The items that open the selected group's info and gallery. */
-function ContentItems() {
-  const { openDialog } = useActions();
-  return (
-    <Menu.Group className="menu-group">
-      <MenuItem
-        Icon={Info}
-        label={t.groupInfo.title}
-        onClick={() => openDialog({ kind: 'group-info' })}
-      />
-      <MenuItem
-        Icon={Images}
-        label={t.gallery.title}
-        onClick={() => openDialog({ kind: 'gallery' })}
-      />
-    </Menu.Group>
   );
 }
 
