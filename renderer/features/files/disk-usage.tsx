@@ -1,16 +1,14 @@
 /** Disk usage and quota for the files of all groups. */
 import { useCallback } from 'react';
-import { FILE_QUOTAS_GB, type Settings } from '../../../shared/ipc/contract.ts';
+import { FILE_QUOTAS_GB } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
+import { useSettings } from '../../hooks/use-settings.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Select } from '../../ui/select.tsx';
 
-export function DiskUsageSection(props: {
-  readonly settings: Settings;
-  readonly choose: (part: Partial<Settings>) => void;
-}) {
-  const { choose, settings } = props;
+export function DiskUsageSection() {
+  const [settings, choose] = useSettings();
   const { getDiskUsage } = useActions();
   const files = useChat((state) => state.files);
   // oxlint-disable-next-line react/exhaustive-deps -- Reloads when files are added or removed, and when the quota changes.

@@ -1,6 +1,6 @@
 /** A checkbox that is bound to one of the app's boolean settings. */
 import type { Settings } from '../../../shared/ipc/contract.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useSettings } from '../../hooks/use-settings.ts';
 import { ToggleField } from '../../ui/toggle.tsx';
 
 type BooleanSetting = {
@@ -13,8 +13,7 @@ export function SettingToggle(props: {
   readonly hint?: string;
 }) {
   const { name, ...labels } = props;
-  const { chooseSettings } = useActions();
-  const settings = useChat(({ app }) => app.settings);
-  const change = (isOn: boolean): void => chooseSettings({ ...settings, [name]: isOn });
+  const [settings, choose] = useSettings();
+  const change = (isOn: boolean): void => choose({ [name]: isOn });
   return <ToggleField {...labels} checked={settings[name]} onChange={change} />;
 }

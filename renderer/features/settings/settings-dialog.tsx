@@ -3,7 +3,8 @@ import { use } from 'react';
 import { LANGUAGE_CHOICES, LANGUAGES, t } from '../../../shared/i18n/texts.ts';
 import { type Settings, TEXT_SIZES, type Theme } from '../../../shared/ipc/contract.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useSettings } from '../../hooks/use-settings.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';
@@ -25,19 +26,48 @@ const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'of
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
 export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
-  const { chooseSettings } = useActions();
-  const settings = useChat((state) => state.app.settings);
+  const [settings, choose] = useSettings();
   const hasGroup = useChat((state) => state.status !== null);
   const can = useCapabilities();
-  const choose = (part: Partial<Settings>) => chooseSettings({ ...settings, ...part });
   return (
     <Dialog title={t.settings.title} onClose={onClose}>
-      <Appearance settings={settings} choose={choose} />
+      <fieldset className="settings-part">
+        <legend className="section-title">{t.settings.appearance}</legend>
+        <Segments
+          name="theme"
+          choices={THEMES}
+          labels={t.settings.themes}
+          chosen={settings.theme}
+          onChoose={(theme) => choose({ theme })}
+        />
+        {can.setsSpellingAndZoom && (
+          <div className="settings-choice">
+            <Select
+              label={t.settings.textSize}
+              chosen={settings.textSize}
+              choices={TEXT_SIZES}
+              describe={(size) => `${size} %`}
+              onChoose={(textSize) => choose({ textSize })}
+            />
+          </div>
+        )}
+        <div className="settings-choice">
+          <Select
+            label={t.settings.language}
+            chosen={settings.language}
+            choices={LANGUAGE_CHOICES}
+            describe={(choice) =>
+              choice === 'system' ? t.settings.systemLanguage : LANGUAGES[choice]
+            }
+            onChoose={(language) => choose({ language })}
+          />
+        </div>
+      </fieldset>
       <DevicesSetting />
       {can.notifies && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.notifications}</legend>
-          <NotificationChoices settings={settings} choose={choose} />
+          <NotificationChoices />
         </fieldset>
       )}
       <fieldset className="settings-part">
@@ -49,10 +79,26 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           hint={t.settings.showHint}
         />
       </fieldset>
-      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && <Writing />}
+      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && (
+        <fieldset className="settings-part">
+          <legend className="section-title">{t.settings.writing}</legend>
+          <SettingToggle name="spelling" label={t.settings.spelling} />
+          <SettingToggle
+            name="linkPreviews"
+            label={t.settings.linkPreviews}
+            hint={t.settings.linkPreviewsHint}
+          />
+        </fieldset>
+      )}
       {can.runsInBackground && <StayingOnline />}
-      {can.discovers && <Computer />}
-      <DiskUsageSection settings={settings} choose={choose} />
+      {can.discovers && (
+        <fieldset className="settings-part">
+          <legend className="section-title">{t.settings.computer}</legend>
+          <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
+          <SiteField />
+        </fieldset>
+      )}
+      <DiskUsageSection />
       {hasGroup && can.listens && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.group}</legend>
@@ -63,11 +109,6 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
       <Technical />
     </Dialog>
   );
-}
-
-interface PartProps {
-  readonly settings: Settings;
-  readonly choose: (part: Partial<Settings>) => void;
 }
 
 /** The technical settings. In touch mode they are collapsed, and include the protocol switch and the mailbox section. */
@@ -95,73 +136,8 @@ function Technical() {
   );
 }
 
-function Writing() {
-  return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.settings.writing}</legend>
-      <SettingToggle name="spelling" label={t.settings.spelling} />
-      <SettingToggle
-        name="linkPreviews"
-        label={t.settings.linkPreviews}
-        hint={t.settings.linkPreviewsHint}
-      />
-    </fieldset>
-  );
-}
-
-function Computer() {
-  return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.settings.computer}</legend>
-      <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
-      <SiteField />
-    </fieldset>
-  );
-}
-
-function Appearance({ choose, settings }: PartProps) {
-  const { setsSpellingAndZoom } = useCapabilities();
-  return (
-    <fieldset className="settings-part">
-      <legend className="section-title">{t.settings.appearance}</legend>
-      <Segments
-        name="theme"
-        choices={THEMES}
-        labels={t.settings.themes}
-        chosen={settings.theme}
-        onChoose={(theme) => choose({ theme })}
-      />
-      {setsSpellingAndZoom && (
-        <div className="settings-choice">
-          <Select
-            label={t.settings.textSize}
-            chosen={settings.textSize}
-            choices={TEXT_SIZES}
-            describe={(size) => `${size} %`}
-            onChoose={(textSize) => choose({ textSize })}
-          />
-        </div>
-      )}
-      <div className="settings-choice">
-        <Select
-          label={t.settings.language}
-          chosen={settings.language}
-          choices={LANGUAGE_CHOICES}
-          describe={(choice) =>
-            choice === 'system' ? t.settings.systemLanguage : LANGUAGES[choice]
-          }
-          onChoose={(language) => choose({ language })}
-        />
-      </div>
-    </fieldset>
-  );
-}
-
-function NotificationChoices(props: {
-  readonly settings: Settings;
-  readonly choose: (part: Partial<Settings>) => void;
-}) {
-  const { choose, settings } = props;
+function NotificationChoices() {
+  const [settings, choose] = useSettings();
   const missing = use(MissingNotificationPermission);
   if (missing !== null) {
     const { action, body } = missing;

@@ -6,8 +6,9 @@ import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { selfOf } from '../../../shared/persons.ts';
+import { useSettings } from '../../hooks/use-settings.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner } from '../shell/banner.tsx';
@@ -20,10 +21,9 @@ function isOffered({ app, status }: ChatState): boolean {
 }
 
 export function DayAndNightOffer() {
-  const { chooseSettings } = useActions();
-  const settings = useChat(({ app }) => app.settings);
+  const [, choose] = useSettings();
   if (!useChat(isOffered)) return null;
-  const answer = (alwaysOn: boolean): void => chooseSettings({ ...settings, alwaysOn });
+  const answer = (alwaysOn: boolean): void => choose({ alwaysOn });
   return (
     <Banner kind="always-on">
       <ComposerHint Icon={Plug} onClose={() => answer(false)}>

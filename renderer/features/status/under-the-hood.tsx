@@ -5,6 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus, PeerView } from '../../../shared/model.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useSettings } from '../../hooks/use-settings.ts';
 import { nameOf, withId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -33,14 +34,13 @@ export function UnderTheHood() {
 }
 
 function ElectionRowsToggle() {
-  const { chooseSettings } = useActions();
-  const settings = useChat(({ app }) => app.settings);
+  const [, choose] = useSettings();
   return (
     <ToggleField
       label={t.hood.showProtocol}
       hint={t.hood.showProtocolHint}
       checked={useElectionRows()}
-      onChange={(isOn) => chooseSettings({ ...settings, protocol: isOn, hidesElections: !isOn })}
+      onChange={(isOn) => choose({ protocol: isOn, hidesElections: !isOn })}
     />
   );
 }
