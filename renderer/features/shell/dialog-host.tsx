@@ -1,9 +1,7 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { lazy, useCallback } from 'react';
 import { assertNever } from '../../../shared/assert.ts';
-import type { ListStyle } from '../../../shared/record/list.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import type { DialogState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
@@ -116,50 +114,25 @@ function OpenDialog() {
       if (dialog.kind === 'export') return <ExportDialog group={group} onClose={close} />;
       return <GroupDialog group={group} question={dialog.kind} onClose={close} />;
     }
-    default:
-      return <ConversationDialog dialog={dialog} onClose={close} />;
-  }
-}
-
-type ConversationKind =
-  | ListStyle
-  | 'add-option'
-  | 'close-list'
-  | 'forward'
-  | 'list-result'
-  | 'many-files'
-  | 'rename-topic'
-  | 'share'
-  | 'topic';
-
-/** The dialogs that write to the conversation, or show one of its lists. */
-function ConversationDialog({
-  dialog,
-  onClose,
-}: {
-  readonly dialog: Extract<DialogState, { readonly kind: ConversationKind }>;
-  readonly onClose: () => void;
-}) {
-  switch (dialog.kind) {
     case 'forward':
-      return <ForwardDialog {...dialog} onClose={onClose} />;
+      return <ForwardDialog {...dialog} onClose={close} />;
     case 'share':
-      return <ShareDialog {...dialog} onClose={onClose} />;
+      return <ShareDialog {...dialog} onClose={close} />;
     case 'many-files':
-      return <ManyFilesDialog {...dialog} onClose={onClose} />;
+      return <ManyFilesDialog {...dialog} onClose={close} />;
     case 'poll':
     case 'task':
     case 'list':
     case 'queue':
-      return <ListForm key={dialog.kind} {...dialog} onClose={onClose} />;
+      return <ListForm key={dialog.kind} {...dialog} onClose={close} />;
     case 'add-option':
     case 'close-list':
     case 'list-result':
-      return <ListDialog {...dialog} onClose={onClose} />;
+      return <ListDialog key={dialog.kind} {...dialog} onClose={close} />;
     case 'topic':
-      return <NewTopicDialog onClose={onClose} />;
+      return <NewTopicDialog onClose={close} />;
     case 'rename-topic':
-      return <RenameTopicDialog topic={dialog.topic} onClose={onClose} />;
+      return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
     default:
       return assertNever(dialog, 'dialog');
   }
