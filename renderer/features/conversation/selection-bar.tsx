@@ -1,6 +1,6 @@
 /** Actions for the selected messages. Replaces the composer in selection mode. */
-import { Copy, Forward, Trash2, X } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { Copy, Forward, type LucideIcon, Trash2, X } from 'lucide-react';
+import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
@@ -32,7 +32,16 @@ export function SelectionBar() {
   }
 
   useFirstBox();
-  useKeys({ end: endSelection, copy: () => void copy() });
+  // Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key.
+  useListener(window, 'keydown', (event) => {
+    const { ctrlKey, key, metaKey, target } = event;
+    if (event.defaultPrevented || !belongsHere(target)) return;
+    const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
+    if (key !== 'Escape' && !isCopy) return;
+    event.preventDefault();
+    if (isCopy) void copy();
+    else endSelection();
+  });
 
   return (
     <section className="choice" aria-label={t.choice.title}>
@@ -44,26 +53,22 @@ export function SelectionBar() {
           onClick={endSelection}
         />
         <p role="status">{t.choice.chosen(chosen.length)}</p>
-        <Act label={t.common.copy} isPossible={!isNone} onClick={() => void copy()}>
-          <Copy size={16} aria-hidden />
-        </Act>
+        <Act Icon={Copy} label={t.common.copy} isPossible={!isNone} onClick={() => void copy()} />
         {otherGroups(state).length > 0 && (
           <Act
+            Icon={Forward}
             label={t.message.forward}
             isPossible={!isNone}
             onClick={() => openDialog(forwardOf(chosen, status))}
-          >
-            <Forward size={16} aria-hidden />
-          </Act>
+          />
         )}
         <Act
+          Icon={Trash2}
           label={t.message.delete}
           isPossible={canDelete}
           hint={isNone || canDelete ? undefined : t.choice.onlyOwn}
           onClick={() => setDeleting(true)}
-        >
-          <Trash2 size={16} aria-hidden />
-        </Act>
+        />
       </div>
       {isDeleting && canDelete && (
         <DeletionDialog
@@ -83,12 +88,12 @@ function Act(props: {
   readonly isPossible: boolean;
   readonly onClick: () => void;
   /** The icon, shown without the label in a narrow window. */
-  readonly children: ReactNode;
+  readonly Icon: LucideIcon;
 }) {
-  const { children, hint, isPossible, onClick, label } = props;
+  const { hint, Icon, isPossible, onClick, label } = props;
   return (
     <Button title={hint ?? label} disabled={!isPossible} onClick={onClick}>
-      {children}
+      <Icon size={16} aria-hidden />
       <span className="choice-words">{label}</span>
     </Button>
   );
@@ -103,19 +108,6 @@ function useFirstBox(): void {
     const first = boxes.find(({ checked }) => checked) ?? boxes.findLast(isOnScreen);
     first?.focus({ preventScroll: true });
   }, []);
-}
-
-/** Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key. */
-function useKeys({ copy, end }: { readonly copy: () => void; readonly end: () => void }): void {
-  useListener(window, 'keydown', (event) => {
-    const { ctrlKey, key, metaKey, target } = event;
-    if (event.defaultPrevented || !belongsHere(target)) return;
-    const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
-    if (key !== 'Escape' && !isCopy) return;
-    event.preventDefault();
-    if (isCopy) copy();
-    else end();
-  });
 }
 
 /** Overlays and the search panel handle their own keys. */

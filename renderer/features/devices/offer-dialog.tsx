@@ -66,7 +66,17 @@ function Step({ devices, offer, onRetire }: OfferProps) {
     case 'waiting':
       return (
         <>
-          <Waiting devices={devices} offer={offer} />
+          {offer.route === 'computer' ? (
+            <LinkToCopy link={offer.link} />
+          ) : (
+            <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
+          )}
+          <p>{texts.terms(formatTime(offer.until))}</p>
+          <p className="field-hint">{texts.olderApps}</p>
+          {devices.withheld.length > 0 && (
+            <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
+          )}
+          <LeftOutGroups groups={devices.leftOut} />
           <div className="dialog-actions">{end(t.common.cancel)}</div>
         </>
       );
@@ -113,29 +123,6 @@ function Step({ devices, offer, onRetire }: OfferProps) {
     default:
       return assertNever(offer, 'step');
   }
-}
-
-function Waiting(props: {
-  readonly devices: DevicesView;
-  readonly offer: Extract<LinkOfferView, { kind: 'waiting' }>;
-}) {
-  const { devices, offer } = props;
-  const texts = t.devices.offer;
-  return (
-    <>
-      {offer.route === 'computer' ? (
-        <LinkToCopy link={offer.link} />
-      ) : (
-        <PhoneCode link={offer.link} route={offer.route} routes={devices.routes} />
-      )}
-      <p>{texts.terms(formatTime(offer.until))}</p>
-      <p className="field-hint">{texts.olderApps}</p>
-      {devices.withheld.length > 0 && (
-        <p className="dialog-note">{t.devices.withheld(devices.withheld.map(sanitizeLine))}</p>
-      )}
-      <LeftOutGroups groups={devices.leftOut} />
-    </>
-  );
 }
 
 function LinkToCopy({ link }: { readonly link: string }) {

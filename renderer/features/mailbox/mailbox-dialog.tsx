@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
-import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
+import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
@@ -43,7 +43,16 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
         <p>{t.mailbox.serversSee}</p>
         <p>{t.mailbox.noPromise}</p>
       </div>
-      {mailbox?.state === 'on' && <RelayList relays={mailbox.relays} />}
+      {mailbox?.state === 'on' && (
+        <ul className="mailbox-relays" aria-label={t.mailbox.servers}>
+          {mailbox.relays.map(({ detail, isReplaced, state, url }) => (
+            <li key={url} data-state={isReplaced ? 'replaced' : state}>
+              <span className="mono">{relayName(url)}</span>{' '}
+              <span>{isReplaced ? t.mailbox.replaced : describeRelay(state, detail)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
       {!isAvailable && <p>{t.mailbox.unavailable}</p>}
       {mayChoose ? (
         <AdminChoices status={status} isAvailable={isAvailable} />
@@ -53,19 +62,6 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       {mailbox !== undefined && isAvailable && <OptOut isOut={mailbox.state === 'opted-out'} />}
       {mailbox?.state === 'on' && <FileServers mailbox={mailbox} mayChoose={mayChoose} />}
     </Dialog>
-  );
-}
-
-function RelayList({ relays }: { readonly relays: readonly RelayStatus[] }) {
-  return (
-    <ul className="mailbox-relays" aria-label={t.mailbox.servers}>
-      {relays.map(({ detail, isReplaced, state, url }) => (
-        <li key={url} data-state={isReplaced ? 'replaced' : state}>
-          <span className="mono">{relayName(url)}</span>{' '}
-          <span>{isReplaced ? t.mailbox.replaced : describeRelay(state, detail)}</span>
-        </li>
-      ))}
-    </ul>
   );
 }
 

@@ -17,6 +17,7 @@ import { StatusRow } from './status-row.tsx';
 
 export function UnderTheHood() {
   const status = useChat((state) => state.status);
+  const { openInspector } = useActions();
   const { inspects } = useCapabilities();
   const isTouch = useIsTouch();
   if (status === null) return <p className="details-note">{t.hood.waiting}</p>;
@@ -28,7 +29,12 @@ export function UnderTheHood() {
       {!status.diverged && <QuorumDots status={status} />}
       <Connections status={status} />
       {!isTouch && <ElectionRowsToggle />}
-      {inspects && <WatchButton />}
+      {inspects && (
+        <Button onClick={() => void openInspector({ message: null })}>
+          <Eye size={16} aria-hidden />
+          {t.hood.watch}
+        </Button>
+      )}
     </>
   );
 }
@@ -51,17 +57,6 @@ function Part(props: { readonly name: string; readonly children: ReactNode }) {
       <h2 className="section-title">{props.name}</h2>
       {props.children}
     </section>
-  );
-}
-
-/** Opens the inspector window, which shows all messages between peers. */
-function WatchButton() {
-  const { openInspector } = useActions();
-  return (
-    <Button onClick={() => void openInspector({ message: null })}>
-      <Eye size={16} aria-hidden />
-      {t.hood.watch}
-    </Button>
   );
 }
 
