@@ -160,6 +160,15 @@ function createNavigation(
   const selected = (): GroupRef | null => store.getState().app.selected;
   let latestJump = 0;
 
+  /** Clears the topic filter, and resolves once that has taken effect. */
+  async function clearTopicFilter(group: GroupRef): Promise<void> {
+    await bridge.showTopic({ group, topic: null });
+    await whenState(
+      store,
+      ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
+    );
+  }
+
   async function goTo(seq: Seq, keepsOrigin: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
@@ -167,7 +176,7 @@ function createNavigation(
     const generation = latestJump;
     const { topic } = store.getState().conversation;
     if (topic !== undefined && !(await isInTopic(bridge, { group, seq, topic })))
-      await clearTopicFilter(bridge, store, group);
+      await clearTopicFilter(group);
     const rowIndex = await bridge.findRowIndex({
       group,
       seq,
@@ -180,16 +189,24 @@ function createNavigation(
     apply({ kind: 'fields-set', destination });
   }
 
+  /** Selects the group, and leaves its topic if necessary. */
   async function openMessage(group: GroupRef, message: MessageId): Promise<void> {
     latestJump += 1;
     const generation = latestJump;
-    const rowIndex = await selectAndFind(
-      bridge,
+    const isSuperseded = (): boolean => generation !== latestJump;
+    await bridge.selectGroup({ group });
+    await whenState(
       store,
-      { group, message },
-      () => generation !== latestJump,
+      ({ app }) =>
+        app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
     );
-    if (rowIndex !== null && generation === latestJump && group === selected())
+    if (isSuperseded() || selected() !== group) return;
+    const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, message);
+    if (loaded() === null && store.getState().conversation.topic !== undefined)
+      await clearTopicFilter(group);
+    const rowIndex =
+      loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null;
+    if (rowIndex !== null && !isSuperseded() && group === selected())
       apply({ kind: 'fields-set', destination: { kind: 'row', rowIndex, keepsOrigin: false } });
   }
 
@@ -222,28 +239,6 @@ function createNavigation(
   } satisfies Partial<ChatActions>;
 }
 
-/** Selects a group, and leaves its topic if necessary. Returns the message's position; null if there is none. */
-async function selectAndFind(
-  bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  { group, message }: { readonly group: GroupRef; readonly message: MessageId },
-  isSuperseded: () => boolean,
-): Promise<RowIndex | null> {
-  await bridge.selectGroup({ group });
-  await whenState(
-    store,
-    ({ app }) =>
-      app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
-  );
-  if (isSuperseded() || store.getState().app.selected !== group) return null;
-  const loaded = (): RowIndex | null => rowIndexOf(store.getState().conversation, message);
-  if (loaded() === null && store.getState().conversation.topic !== undefined)
-    await clearTopicFilter(bridge, store, group);
-  return (
-    loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null
-  );
-}
-
 async function isInTopic(
   bridge: LockstepBridge,
   asked: Required<Args<'findRowIndex'>>,
@@ -256,19 +251,6 @@ async function isInTopic(
     limit: 1,
   });
   return row?.seq === seq;
-}
-
-/** Clears the topic filter, and resolves once that has taken effect. */
-async function clearTopicFilter(
-  bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  group: GroupRef,
-): Promise<void> {
-  await bridge.showTopic({ group, topic: null });
-  await whenState(
-    store,
-    ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
-  );
 }
 
 function whenState(

@@ -21,8 +21,6 @@ import {
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
-type CommandActions = Omit<ChatActions, 'run'>;
-
 /** Whether a command is enabled. */
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
@@ -94,7 +92,7 @@ function toggledMute({ app }: ChatState): NotificationLevel | null {
 /** Returns a function that runs a command, or does nothing if it is disabled. */
 export function createCommandRunner(
   store: StoreApi<ChatState>,
-  actions: CommandActions,
+  actions: Omit<ChatActions, 'run'>,
 ): (command: UiCommand) => void {
   const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;
 
@@ -141,9 +139,13 @@ export function createCommandRunner(
         actions.setListSearch({ isWanted: true });
         return;
       case 'mark-unread':
+        void actions.markUnread({ isOn: true });
+        return;
       case 'pin-group':
+        void actions.pinGroup({ isOn: selectedGroup(state.app)?.isPinned !== true });
+        return;
       case 'archive-group':
-        markSelected(state.app, command, actions);
+        void actions.archiveGroup({ isOn: selectedGroup(state.app)?.isArchived !== true });
         return;
       case 'mute':
         if (selected !== null) void setNotificationLevel({ notificationLevel: toggledMute(state) });
@@ -172,17 +174,6 @@ export function createCommandRunner(
         openDialog({ kind: command });
     }
   };
-}
-
-function markSelected(
-  app: AppView,
-  command: 'mark-unread' | 'pin-group' | 'archive-group',
-  actions: CommandActions,
-): void {
-  const group = selectedGroup(app);
-  if (command === 'mark-unread') void actions.markUnread({ isOn: true });
-  else if (command === 'pin-group') void actions.pinGroup({ isOn: group?.isPinned !== true });
-  else void actions.archiveGroup({ isOn: group?.isArchived !== true });
 }
 
 /** The next or previous group outside the archive, wrapping around. */
