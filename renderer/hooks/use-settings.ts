@@ -1,3 +1,4 @@
+/** Reading and changing the settings from a component. */
 import type { Settings } from '../../shared/ipc/contract.ts';
 import { useActions, useChat } from '../store/store-context.tsx';
 
