@@ -8,13 +8,12 @@ import { join } from 'node:path';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { inviteClass, Phone, scanCode } from '../e2e/app/phone.ts';
 import { processorMsOfAll } from '../e2e/usage.ts';
-import { openPeer, type Peer } from '../main/peer/assembly/peer.ts';
-import { createLogger } from '../main/platform/logger.ts';
+import type { Peer } from '../main/peer/assembly/peer.ts';
 import { pageTransport } from '../main/platform/pages/testing/page-transport.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { payloadOf } from '../shared/record/payload.ts';
-import { NO_INVITES } from './distant-host.ts';
-import { percentilesOf } from './measure.ts';
+import { percentilesOf, timeOf } from './measure.ts';
+import { startPeer } from './local-peer.ts';
 
 const ROUNDS = 20;
 const WAIT_MAX_MS = 120_000;
@@ -37,32 +36,22 @@ const learners: Peer[] = [];
 async function joinAsLearner(url: URL, id: number): Promise<Watcher> {
   const texts = new Set<string>();
   let check = (): void => undefined;
-  const opened = await openPeer(
-    {
-      id,
-      name: `Pupil ${id}`,
-      data: join(launcher.folder, `pupil-${id}`),
-      host: '127.0.0.1',
-      port: 0,
-      seeds: [],
-      invite: url.hash.slice(1),
-      code: null,
-      learner: true,
-      log: createLogger({ level: 'silent' }),
-      inviteStore: NO_INVITES,
-      createTransport: () => pageTransport({ host: '127.0.0.1', port: Number(url.port) }),
-      onFinal: (entries) => {
-        for (const { body, kind } of entries) {
-          const payload = kind === 'message' ? payloadOf(body) : null;
-          if (payload?.kind === 'text') texts.add(payload.text);
-        }
-        check();
-      },
+  const peer = await startPeer({
+    id,
+    name: `Pupil ${id}`,
+    data: join(launcher.folder, `pupil-${id}`),
+    invite: url.hash.slice(1),
+    learner: true,
+    createTransport: () => pageTransport({ host: '127.0.0.1', port: Number(url.port) }),
+    onFinal: (entries) => {
+      for (const { body, kind } of entries) {
+        const payload = kind === 'message' ? payloadOf(body) : null;
+        if (payload?.kind === 'text') texts.add(payload.text);
+      }
+      check();
     },
-    () => undefined,
-  );
-  if (!opened.ok) throw new Error(opened.error.message);
-  learners.push(opened.value);
+  });
+  learners.push(peer);
   return (text) =>
     new Promise((resolve, reject) => {
       setTimeout(() => reject(new Error(`Pupil ${id} lacks “${text}”`)), WAIT_MAX_MS).unref();
@@ -86,12 +75,6 @@ async function joinInBrowser(url: URL, phone: Phone, at: number): Promise<Watche
         ),
       text,
     );
-}
-
-async function timeOf(work: () => Promise<unknown>): Promise<number> {
-  const begun = performance.now();
-  await work();
-  return performance.now() - begun;
 }
 
 function print(what: string, value: number): void {

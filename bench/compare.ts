@@ -47,28 +47,23 @@ const WARM_UP = 5_000;
 
 /** The group that runs one of the two builds. */
 interface Side {
-  readonly name: string;
-  readonly program: string | undefined;
+  /** Empty for this checkout's build. */
+  readonly build: { readonly program?: string };
   readonly cluster: Cluster;
 }
 
-async function openSide(name: string, program?: string): Promise<Side> {
+async function openSide(build: Side['build']): Promise<Side> {
   const cluster = new Cluster();
-  const side = { name, program, cluster };
-  for (const id of MEMBERS) await cluster.startPeer(id, [], startOf(side));
+  for (const id of MEMBERS) await cluster.startPeer(id, [], build);
   await cluster.settled();
-  return side;
-}
-
-function startOf({ program }: Side): { program?: string } {
-  return program === undefined ? {} : { program };
+  return { build, cluster };
 }
 
 /** Time from the start of a joining peer's process until it can write and vote. */
-async function join({ cluster, ...side }: Side, turn: number): Promise<Figures> {
+async function join({ build, cluster }: Side, turn: number): Promise<Figures> {
   const began = performance.now();
   const since = (): number => performance.now() - began;
-  const joiner = cluster.spawnPeer(turn + 1, [], startOf({ cluster, ...side }));
+  const joiner = cluster.spawnPeer(turn + 1, [], build);
   joiner.send({ cmd: 'send', text: 'hello', ref: 'hello' });
   try {
     await joiner.event('ready');
@@ -138,13 +133,9 @@ async function load({ cluster }: Side): Promise<Figures> {
 }
 
 /** From the start of a joining peer's process until it has reported all `written` messages. */
-async function catchUp(
-  { cluster, ...side }: Side,
-  turn: number,
-  written: number,
-): Promise<Figures> {
+async function catchUp({ build, cluster }: Side, turn: number, written: number): Promise<Figures> {
   const [began, bytes, used] = [performance.now(), loopbackBytes(), processorTime(cluster)];
-  const joiner = cluster.spawnPeer(FIRST_LATE + turn, [], startOf({ cluster, ...side }));
+  const joiner = cluster.spawnPeer(FIRST_LATE + turn, [], build);
   try {
     await new Promise<void>((resolve, reject) => {
       let finals = 0;
@@ -163,9 +154,9 @@ async function catchUp(
 }
 
 /** From the start of a peer's process on an existing folder until it is ready. */
-async function start({ cluster, ...side }: Side): Promise<Figures> {
+async function start({ build, cluster }: Side): Promise<Figures> {
   const began = performance.now();
-  const peer = cluster.spawnPeer(SINGLE, [], { ...startOf({ cluster, ...side }), joinBy: [] });
+  const peer = cluster.spawnPeer(SINGLE, [], { ...build, joinBy: [] });
   try {
     await peer.event('ready');
     const figures = {
@@ -181,8 +172,8 @@ async function start({ cluster, ...side }: Side): Promise<Figures> {
 }
 
 /** The first failover of a fresh group, whose election code has not been compiled yet. */
-async function firstFailover({ name, program }: Side): Promise<Figures> {
-  const { cluster } = await openSide(name, program);
+async function firstFailover({ build }: Side): Promise<Figures> {
+  const { cluster } = await openSide(build);
   try {
     return {
       'leader killed → next final message, ms': await failOnce(cluster, { kind: 'killed' }),
@@ -192,7 +183,7 @@ async function firstFailover({ name, program }: Side): Promise<Figures> {
   }
 }
 
-const sides: [Side, Side] = [await openSide('other', other), await openSide('this')];
+const sides: [Side, Side] = [await openSide({ program: other }), await openSide({})];
 try {
   printHeading(pairs);
   if (selected('start')) {

@@ -3,20 +3,14 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../e2e/free-port.ts';
-import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
-import { openPeer } from '../main/peer/assembly/peer.ts';
+import { lastOf, openHistory } from '../e2e/long-history.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { PageHost } from '../main/platform/pages/page-host.ts';
 import { must } from '../shared/assert.ts';
 import { payloadOf } from '../shared/record/payload.ts';
+import { absentVoters, startPeer } from './local-peer.ts';
 
 const ROUND_TRIP_MS = 160;
-
-/** Keeps a benchmark's invites out of the user's key store. */
-export const NO_INVITES = {
-  put: () => Promise.resolve({ ok: true, value: null } as const),
-  newest: () => Promise.resolve([]),
-};
 
 export interface DistantHostOptions {
   /** The checkout whose built page is served. The member's own code is always this checkout's. */
@@ -68,16 +62,7 @@ export async function openDistantHost(options: DistantHostOptions): Promise<Dist
   const pages = new PageHost({ folder: join(checkout, 'dist', 'web'), publicOrigin: origin, log });
   await pages.start({ host: '127.0.0.1', port: pagePort });
   const newestText = await writeHistory(data, messages);
-  // The history's other voters don't exist: no new message would become final, and they are dialled at an unused port.
-  const unused = `127.0.0.1:${await freePort()}`;
-  const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
-  const place = { id: 1, data, host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null };
-  const opened = await openPeer(
-    { ...place, name: null, dial, log, inviteStore: NO_INVITES, pages: pages.attach },
-    () => undefined,
-  );
-  if (!opened.ok) throw new Error(opened.error.message);
-  const ada = opened.value;
+  const ada = await startPeer({ id: 1, data, dial: await absentVoters(), pages: pages.attach });
   return {
     newestText,
     downloaded: () => downloaded,

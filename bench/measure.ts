@@ -19,6 +19,22 @@ export function percentilesOf(sample: readonly number[]): LatencyPercentiles {
   return { p50: at(0.5), p99: at(0.99), n: sorted.length };
 }
 
+export async function timeOf(work: () => unknown): Promise<number> {
+  const begun = performance.now();
+  await work();
+  return performance.now() - begun;
+}
+
+/** Milliseconds of `count` runs, one at a time. */
+export async function timeEach(
+  count: number,
+  work: (run: number) => unknown,
+): Promise<LatencyPercentiles> {
+  const sample: number[] = [];
+  for (let run = 0; run < count; run++) sample.push(await timeOf(() => work(run)));
+  return percentilesOf(sample);
+}
+
 /** 100 bytes of text, different for each number. */
 export function textOf(n: number): string {
   return `message ${n} `.padEnd(100, 'lorem ipsum dolor sit amet ');

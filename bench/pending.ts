@@ -10,6 +10,7 @@ import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
 import { foldPending } from '../shared/view/changes.ts';
 import { orderPending } from '../shared/view/pending-order.ts';
 import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
+import { timeEach } from './measure.ts';
 
 const AUTHORS = 40;
 const RUNS = 11;
@@ -34,13 +35,8 @@ function text(n: number): PendingMessage {
 }
 
 async function measure(what: string, work: () => unknown): Promise<void> {
-  const times: number[] = [];
-  for (let run = 0; run < RUNS; run++) {
-    const begun = performance.now();
-    await work();
-    times.push(performance.now() - begun);
-  }
-  console.log(`${what.padEnd(50)} ${times.sort((a, b) => a - b)[RUNS >> 1]?.toFixed(1)} ms`);
+  const { p50 } = await timeEach(RUNS, work);
+  console.log(`${what.padEnd(50)} ${p50.toFixed(1)} ms`);
 }
 
 const order = { kind: 'backlog', self: keyOf(1) } as const;

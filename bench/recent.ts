@@ -6,13 +6,9 @@ import './set-up.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../e2e/free-port.ts';
-import { lastOf, openHistory, PEOPLE } from '../e2e/long-history.ts';
-import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/peer.ts';
-import { createLogger } from '../main/platform/logger.ts';
+import { lastOf, openHistory } from '../e2e/long-history.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import type { PeerEvent } from '../shared/model.ts';
-import { ok } from '../shared/result.ts';
+import { absentVoters, startPeer } from './local-peer.ts';
 
 const { values } = readOptions({
   options: { messages: { type: 'string', default: '1000000' }, data: { type: 'string' } },
@@ -22,27 +18,13 @@ const scratch = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
 const folder = values.data ?? join(scratch, 'member');
 const last = lastOf(messages);
 
-async function start(
-  given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,
-  onEvent: (event: PeerEvent) => void,
-): Promise<Peer> {
-  // The history's other members don't exist, so they are dialled at an unused port.
-  const unused = `127.0.0.1:${await freePort()}`;
-  const dial = new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
-  const inviteStore = { put: async () => ok(null), newest: async () => [] };
-  const common = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
-  const log = createLogger({ level: 'silent' });
-  const opened = await openPeer({ ...common, dial, inviteStore, log, ...given }, onEvent);
-  if (!opened.ok) throw new Error(opened.error.message);
-  return opened.value;
-}
-
 const store = await openHistory(folder, messages);
 const tail = await store.readEntries({ from: last - 1, to: last, bytesMax: 1024 * 1024 });
 const newest = tail.findLast(({ kind }) => kind === 'message')?.id;
 await store.close();
 
-const member = await start({ id: 1, data: folder }, () => undefined);
+const dial = await absentVoters();
+const member = await startPeer({ id: 1, data: folder, dial });
 const invite = await member.membership.makeInvite({ until: 0, uses: 1 });
 if (!invite.ok) throw new Error(invite.error.message);
 
@@ -50,9 +32,10 @@ const begun = performance.now();
 const report = (what: string): void =>
   console.log(`${what.padEnd(50)} ${(performance.now() - begun).toFixed(0)} ms`);
 const loaded = Promise.withResolvers<void>();
-const newcomer = await start(
+const newcomer = await startPeer(
   {
     id: 100,
+    dial,
     data: join(scratch, 'newcomer'),
     invite: invite.value.link,
     onFinal: (entries) => {

@@ -44,16 +44,9 @@ const beside = values.beside?.split(',').map((name) => oneOf('beside', name, OTH
  */
 const WARM_UP = 10_000;
 
-interface Row {
-  readonly what: string;
-  readonly value: string;
-}
-
-const rows: Row[] = [];
 const results: Record<string, unknown> = {};
 
 function report(what: string, value: string, raw: unknown): void {
-  rows.push({ what, value });
   results[what] = raw;
   console.log(`${what.padEnd(52)} ${value}`);
 }
@@ -174,14 +167,8 @@ async function measureFiles(): Promise<void> {
       turns,
     );
     report('their ratio', round(median((turn) => turn.file / turn.stream)), turns);
-    report(
-      'that stream hashed and on disk, MB/s',
-      round(
-        median((turn) => turn.kept),
-        0,
-      ),
-      turns,
-    );
+    const kept = median((turn) => turn.kept);
+    report('that stream hashed and on disk, MB/s', round(kept, 0), turns);
     const memory = Math.max(...turns.map((turn) => turn.memoryMb));
     report('memory of a peer meanwhile, MB more, highest', round(memory, 0), memory);
   });

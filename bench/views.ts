@@ -22,7 +22,7 @@ import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { percentilesOf } from './measure.ts';
+import { timeEach } from './measure.ts';
 
 /** The size of a running peer's log reads. */
 const READ_BYTES = 256 * 1024;
@@ -86,13 +86,7 @@ function open(views: ViewClient, store: LogStore): Opened {
 const endsWithNewest = ({ rows }: ViewChange): boolean => (rows.at(-1)?.seq ?? 0) >= last - 1;
 
 async function timed(count: number, work: (i: number) => Promise<unknown>): Promise<string> {
-  const sample: number[] = [];
-  for (let i = 0; i < count; i++) {
-    const begun = performance.now();
-    await work(i);
-    sample.push(performance.now() - begun);
-  }
-  const { p50, p99 } = percentilesOf(sample);
+  const { p50, p99 } = await timeEach(count, work);
   return `${ms(p50)} / ${ms(p99)}`;
 }
 

@@ -11,11 +11,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { serialize } from 'node:v8';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { recordTrace } from '../main/app/inspector/trace-recording.ts';
-import { createLogger } from '../main/platform/logger.ts';
-import { openPeer, type Peer } from '../main/peer/assembly/peer.ts';
+import type { Peer } from '../main/peer/assembly/peer.ts';
 import type { PeerTraceListener } from '../main/peer/replica-host/runtime/tracer.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import { percentilesOf, textOf } from './measure.ts';
+import { drain, percentilesOf, textOf } from './measure.ts';
+import { startPeer } from './local-peer.ts';
 
 const { values } = readOptions({
   options: {
@@ -89,26 +89,18 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));
 const cluster = new Cluster();
-const options = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
-const opened = await openPeer(
-  {
-    ...options,
-    data: join(folder, 'data'),
-    id: ID,
-    log: createLogger({ level: 'silent' }),
-    onFinal: (entries) => onFinal(entries.filter(({ kind }) => kind === 'message').length),
-  },
-  () => undefined,
-);
-if (!opened.ok) throw new Error(opened.error.message);
-const peer = opened.value;
+const peer = await startPeer({
+  data: join(folder, 'data'),
+  id: ID,
+  onFinal: (entries) => onFinal(entries.filter(({ kind }) => kind === 'message').length),
+});
 try {
   const invite = await peer.membership.makeInvite({ until: 0, uses: 0 });
   const link = invite.ok ? (invite.value.link ?? '') : '';
   for (const id of [101, 102]) {
     const other = await cluster.startPeer(id, [], { joinBy: ['--invite', link] });
     await other.statusWhere('a voter', ({ voters }) => voters.includes(id));
-    other.child.stdout?.removeAllListeners('data').resume();
+    drain(other);
   }
   await compare(peer, '1,000 in flight', messages, 1_000);
   await compare(peer, 'one at a time', Math.ceil(messages / 20), 1);

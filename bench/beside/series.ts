@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
 import { withTimeout } from '../../main/peer/with-timeout.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
-import { percentilesOf, textOf } from '../measure.ts';
+import { percentilesOf, textOf, timeEach } from '../measure.ts';
 import type { Contender, Send, ReplicaTrio } from './contender.ts';
 import { startEtcd } from './etcd.ts';
 import { startLockstep } from './lockstep.ts';
@@ -105,13 +105,7 @@ async function measure(trio: ReplicaTrio, messages: number): Promise<Figures> {
 }
 
 async function oneAtATime(send: Send): Promise<readonly number[]> {
-  const sample: number[] = [];
-  while (sample.length < ALONE) {
-    const begun = performance.now();
-    await send(textOf(sample.length));
-    sample.push(performance.now() - begun);
-  }
-  const { p50, p99 } = percentilesOf(sample);
+  const { p50, p99 } = await timeEach(ALONE, (n) => send(textOf(n)));
   return [p50, p99];
 }
 

@@ -1,0 +1,26 @@
+/** Peers in the benchmark's own process. */
+import { freePort } from '../e2e/free-port.ts';
+import { PEOPLE } from '../e2e/long-history.ts';
+import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/peer.ts';
+import { createLogger } from '../main/platform/logger.ts';
+import type { PeerEvent, PeerId } from '../shared/model.ts';
+import { ok } from '../shared/result.ts';
+
+export async function startPeer(
+  given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,
+  onEvent: (event: PeerEvent) => void = () => undefined,
+): Promise<Peer> {
+  // Keeps a benchmark's invites out of the user's key store.
+  const inviteStore = { put: async () => ok(null), newest: async () => [] };
+  const common = { host: '127.0.0.1', port: 0, seeds: [], invite: null, code: null, name: null };
+  const log = createLogger({ level: 'silent' });
+  const opened = await openPeer({ ...common, inviteStore, log, ...given }, onEvent);
+  if (!opened.ok) throw new Error(opened.error.message);
+  return opened.value;
+}
+
+/** A generated history's other voters don't exist: no new message would become final, and they are dialled at an unused port. */
+export async function absentVoters(): Promise<ReadonlyMap<PeerId, string>> {
+  const unused = `127.0.0.1:${await freePort()}`;
+  return new Map(PEOPLE.slice(1).map((_, i) => [i + 2, unused]));
+}
