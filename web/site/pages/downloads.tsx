@@ -1,15 +1,9 @@
 /** Download links for all platforms. The script promotes the visitor's platform and shows its instructions. */
-import type { SiteBuild } from '../build.ts';
 import { releaseFileUrl, DOWNLOAD_PLATFORMS } from '../release-files.ts';
 import type { SiteTexts } from '../i18n/en.ts';
+import type { PageProps } from './page-frame.tsx';
 
-export function Downloads({
-  build,
-  texts,
-}: {
-  readonly build: SiteBuild;
-  readonly texts: SiteTexts;
-}) {
+export function Downloads({ build, texts }: Omit<PageProps, 'place'>) {
   const { releases, version } = build;
   const { files, sources, unsure, whichMacs } = texts.downloads;
   if (releases === null) {

@@ -1,21 +1,14 @@
 /** The landing page, which introduces Lockstep. */
 import { Lock, type LucideIcon, MessageCircle, MonitorCheck, UserRound } from 'lucide-react';
 import { START_GROUP_FRAGMENT } from '../../../shared/invites/site.ts';
-import type { SiteBuild } from '../build.ts';
-import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type PageLocation, relativeSiteRoot } from './page-frame.tsx';
+import { PageFrame, type PageProps, relativeSiteRoot } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
 /** In the order of the reasons. */
 const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRound];
 
-export function FrontPage(props: {
-  readonly build: SiteBuild;
-  readonly place: PageLocation;
-  readonly texts: SiteTexts;
-}) {
-  const { build, place, texts } = props;
+export function FrontPage({ build, place, texts }: PageProps) {
   const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
   return (
     <PageFrame build={build} place={place} texts={texts} title={title}>
@@ -49,7 +42,18 @@ export function FrontPage(props: {
           )}
         </section>
         <WindowPicture place={place} texts={texts} />
-        <Reasons reasons={reasons} />
+        <ul className="reasons">
+          {reasons.map(([reason, why], index) => {
+            const Icon = ICONS[index] ?? Lock;
+            return (
+              <li key={reason}>
+                <Icon size={24} aria-hidden />
+                <h2>{reason}</h2>
+                <p>{why}</p>
+              </li>
+            );
+          })}
+        </ul>
         <section className="friends">
           <h2>{friends}</h2>
           <ol className="steps steps-beside">
@@ -70,22 +74,5 @@ export function FrontPage(props: {
         </section>
       </main>
     </PageFrame>
-  );
-}
-
-function Reasons({ reasons }: Pick<SiteTexts['front'], 'reasons'>) {
-  return (
-    <ul className="reasons">
-      {reasons.map(([reason, why], index) => {
-        const Icon = ICONS[index] ?? Lock;
-        return (
-          <li key={reason}>
-            <Icon size={24} aria-hidden />
-            <h2>{reason}</h2>
-            <p>{why}</p>
-          </li>
-        );
-      })}
-    </ul>
   );
 }

@@ -2,23 +2,35 @@
  * The landing page of an invite link, for visitors who may not have the app. The page is static: only the browser reads
  * the invitation in the URL fragment. Without JavaScript it explains how to paste the message.
  */
-import type { SiteBuild } from '../build.ts';
-import type { SiteTexts } from '../i18n/en.ts';
 import { Downloads } from './downloads.tsx';
-import { PageFrame, type PageLocation, relativeSiteRoot } from './page-frame.tsx';
+import { PageFrame, type PageProps, relativeSiteRoot } from './page-frame.tsx';
 import { WindowPicture } from './window-picture.tsx';
 
-export function InvitationPage(props: {
-  readonly build: SiteBuild;
-  readonly place: PageLocation;
-  readonly texts: SiteTexts;
-}) {
-  const { build, place, texts } = props;
+export function InvitationPage({ build, place, texts }: PageProps) {
   const t = texts.invitation;
   return (
     <PageFrame build={build} place={place} texts={texts} title={t.title}>
       <main className="invitation">
-        <Invited texts={texts} />
+        <div id="invited">
+          <span id="face" className="face" aria-hidden hidden />
+          {/* The script fills in the names from the link. */}
+          <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
+            {t.title}
+          </h1>
+          <p
+            id="people"
+            className="invited-people"
+            data-one={t.oneOther}
+            data-many={t.others}
+            hidden
+          >
+            <span className="invited-faces" aria-hidden />
+          </p>
+          <p className="lead">{t.words}</p>
+          <p id="only-near" className="warning" hidden>
+            {t.onlyNear}
+          </p>
+        </div>
         <div id="damaged" role="alert" hidden>
           <h1>{t.damaged}</h1>
           <p className="lead">{t.damagedWords}</p>
@@ -73,34 +85,8 @@ export function InvitationPage(props: {
   );
 }
 
-function Invited({ texts }: { readonly texts: SiteTexts }) {
-  const t = texts.invitation;
-  return (
-    <div id="invited">
-      <span id="face" className="face" aria-hidden hidden />
-      {/* The script fills in the names from the link. */}
-      <h1 id="invited-title" data-group={t.named} data-by={t.byName} data-both={t.byNameNamed}>
-        {t.title}
-      </h1>
-      <p id="people" className="invited-people" data-one={t.oneOther} data-many={t.others} hidden>
-        <span className="invited-faces" aria-hidden />
-      </p>
-      <p className="lead">{t.words}</p>
-      <p id="only-near" className="warning" hidden>
-        {t.onlyNear}
-      </p>
-    </div>
-  );
-}
-
 /** Hidden unless the invitation names mailbox relays. */
-function BrowserOffer({
-  place,
-  texts,
-}: {
-  readonly place: PageLocation;
-  readonly texts: SiteTexts;
-}) {
+function BrowserOffer({ place, texts }: Omit<PageProps, 'build'>) {
   const t = texts.invitation;
   return (
     <form id="in-browser" className="card" data-chat={`${relativeSiteRoot(place)}app/`} hidden>

@@ -4,20 +4,22 @@ import type { SiteTexts } from '../i18n/en.ts';
 import type { SiteBuild } from '../build.ts';
 import { sourceRepositoryUrl } from '../release-files.ts';
 
-export interface PageLocation {
+interface PageLocation {
   /** Relative to the site's root, like `de/join/`. */
   readonly path: string;
   /** The same page in the other language. */
   readonly twin: string;
 }
 
-export function PageFrame(props: {
+export interface PageProps {
   readonly build: SiteBuild;
   readonly place: PageLocation;
   readonly texts: SiteTexts;
-  readonly title: string;
-  readonly children: ReactNode;
-}) {
+}
+
+export function PageFrame(
+  props: PageProps & { readonly title: string; readonly children: ReactNode },
+) {
   const { build, place, texts, title } = props;
   const toTop = relativeSiteRoot(place);
   const sources = sourceRepositoryUrl(build.releases);

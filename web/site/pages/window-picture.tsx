@@ -1,14 +1,7 @@
 /** A screenshot of the app in the visitor's colour scheme. */
-import type { SiteTexts } from '../i18n/en.ts';
-import { type PageLocation, relativeSiteRoot } from './page-frame.tsx';
+import { type PageProps, relativeSiteRoot } from './page-frame.tsx';
 
-export function WindowPicture({
-  place,
-  texts,
-}: {
-  readonly place: PageLocation;
-  readonly texts: SiteTexts;
-}) {
+export function WindowPicture({ place, texts }: Omit<PageProps, 'build'>) {
   const toTop = relativeSiteRoot(place);
   return (
     <figure className="window">
