@@ -24,18 +24,15 @@ import { type CirclePosition, circlePositions, circleDetailLevel } from './circl
 import { frameCategoryOf } from './diagram/frame-style.ts';
 import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
 import { useSize } from './use-size.ts';
+import type { TimelineProps } from './timeline-props.ts';
 
 /** How long a frame's label stays after delivery, in simulated milliseconds. */
 const LINGER_MS = 25;
 
-export interface PeerCircleProps {
-  readonly timeline: TraceTimeline;
-  readonly since: number;
-  readonly at: number;
+export interface PeerCircleProps extends TimelineProps {
   readonly picked: number | null;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
-  readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   readonly onPeer: (peer: PeerId) => void;
 }
@@ -43,8 +40,8 @@ export interface PeerCircleProps {
 export function PeerCircle(props: PeerCircleProps) {
   const { at, snapshots, nameOf, onPeer, onPick, picked, timeline, since } = props;
   const { lanes } = timeline;
-  const frame = useRef<HTMLElement>(null);
-  const size = useSize(frame);
+  const section = useRef<HTMLElement>(null);
+  const size = useSize(section);
   const scale = scaleFor(size);
   const [width, height] = [size.width / scale, size.height / scale];
   const places = circlePositions(lanes.length, width, height);
@@ -54,11 +51,31 @@ export function PeerCircle(props: PeerCircleProps) {
   // With many peers there is room for one label only.
   const heard = lanes.length > 5 ? frames.slice(0, 1) : frames;
   const colours = coloursOf(lanes.map(({ key }) => key));
+  /** A frame in flight, drawn as a dot. */
+  const dotOf = (frame: TracedFrame) => {
+    const [from, to] = [placeOf(frame.from), placeOf(frame.to)];
+    const way = frameProgress(frame, at);
+    const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
+    const transform = `translate(${from.x + way * (to.x - from.x)} ${from.y + way * (to.y - from.y)})`;
+    return (
+      <g
+        key={frame.number}
+        className="word"
+        data-topic={frameCategoryOf(frame.content)}
+        data-picked={frame.number === picked}
+        transform={transform}
+        onClick={() => onPick(frame.number)}
+      >
+        <circle className="word-reach" r="24" />
+        {isLost ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="8" />}
+      </g>
+    );
+  };
   return (
     <section
       className="circle"
       data-size={circleDetailLevel(lanes.length, height)}
-      ref={frame}
+      ref={section}
       aria-label={texts.circle}
     >
       <div className="circle-scaled" style={{ width, height, scale }}>
@@ -66,17 +83,7 @@ export function PeerCircle(props: PeerCircleProps) {
           <Ways lanes={lanes} snapshots={snapshots} placeOf={placeOf} />
           {frames
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
-            .map((each) => (
-              <Word
-                key={each.number}
-                frame={each}
-                at={at}
-                isPicked={each.number === picked}
-                from={placeOf(each.from)}
-                to={placeOf(each.to)}
-                onPick={onPick}
-              />
-            ))}
+            .map(dotOf)}
         </svg>
         {lanes.map((lane, index) => {
           const said = heard.find(({ from }) => from === lane.id);
@@ -135,33 +142,6 @@ function Ways(props: {
         const [a, b] = [placeOf(one.id), placeOf(other.id)];
         return <line key={`${one.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
       }),
-  );
-}
-
-/** A frame in flight, drawn as a dot. */
-function Word(props: {
-  readonly frame: TracedFrame;
-  readonly at: number;
-  readonly isPicked: boolean;
-  readonly from: CirclePosition;
-  readonly to: CirclePosition;
-  readonly onPick: (frame: number) => void;
-}) {
-  const { at, frame, from, isPicked, onPick, to } = props;
-  const way = frameProgress(frame, at);
-  const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
-  const transform = `translate(${from.x + way * (to.x - from.x)} ${from.y + way * (to.y - from.y)})`;
-  return (
-    <g
-      className="word"
-      data-topic={frameCategoryOf(frame.content)}
-      data-picked={isPicked}
-      transform={transform}
-      onClick={() => onPick(frame.number)}
-    >
-      <circle className="word-reach" r="24" />
-      {isLost ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="8" />}
-    </g>
   );
 }
 

@@ -5,20 +5,15 @@ import './elections.css';
 import { type ReactNode, useMemo } from 'react';
 import { type TracedElection, electionsIn } from '../../shared/trace/elections.ts';
 import type { Journey } from '../../shared/trace/journeys.ts';
-import { type TraceTimeline, lastStop } from '../../shared/trace/timeline.ts';
+import { lastStop } from '../../shared/trace/timeline.ts';
 import { narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
+import type { TimelineProps } from './timeline-props.ts';
 
 /** Older elections are reached by seeking back. */
 const SHOWN = 40;
 
-export function ElectionsPanel(props: {
-  readonly timeline: TraceTimeline;
-  readonly since: number;
-  readonly at: number;
-  readonly nameOf: NameOf;
-  readonly onGo: (at: number) => void;
-}) {
+export function ElectionsPanel(props: TimelineProps & { readonly onGo: (at: number) => void }) {
   const { timeline, since, at, nameOf, onGo } = props;
   const stop = lastStop(timeline, at);
   const elections = useMemo(

@@ -5,23 +5,21 @@ import {
   type TraceTimeline,
   partitionPoint,
 } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
 import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
+import type { TimelineProps } from './timeline-props.ts';
 
 /** The number of frames listed. The user seeks back for older ones. */
 const ROWS = 200;
 
-interface Props {
-  readonly timeline: TraceTimeline;
+interface Props extends TimelineProps {
   readonly version: number;
-  readonly since: number;
-  readonly at: number;
   readonly filter: FrameFilter;
-  readonly nameOf: NameOf;
 }
 
-export function FramesAsText({ timeline, since, at, filter, nameOf }: Props) {
+export function FramesAsText(props: Props) {
+  const { timeline, since, at, nameOf } = props;
   const { columns, fates } = texts;
   return (
     <section
@@ -43,7 +41,7 @@ export function FramesAsText({ timeline, since, at, filter, nameOf }: Props) {
           </tr>
         </thead>
         <tbody>
-          {newest(timeline, since, at, filter).map((frame) => {
+          {newest(props).map((frame) => {
             const { number, sentAt, from, to, content, end } = frame;
             const fate = end !== null && end.at <= at ? end.fate : 'under-way';
             return (
@@ -63,12 +61,7 @@ export function FramesAsText({ timeline, since, at, filter, nameOf }: Props) {
 }
 
 /** The newest first. */
-function newest(
-  { frames }: TraceTimeline,
-  since: number,
-  at: number,
-  filter: FrameFilter,
-): TracedFrame[] {
+function newest({ timeline: { frames }, since, at, filter }: Props): TracedFrame[] {
   const rows: TracedFrame[] = [];
   for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
     const frame = frames[i] as TracedFrame;

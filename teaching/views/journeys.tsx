@@ -1,23 +1,22 @@
 /** The journeys panel: one message's steps from its author to final, with the time between them. */
 import './journeys.css';
 import type { MessageId } from '../../shared/model.ts';
-import type { Journey } from '../../shared/trace/journeys.ts';
 import { truncateToLength } from '../../shared/markup/truncate.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
+import type { TimelineProps } from './timeline-props.ts';
 
 /** How many of the newest messages can be selected. */
 const CHOICE = 30;
 
-export function JourneysPanel(props: {
-  readonly journeys: readonly Journey[];
-  readonly at: number;
-  readonly nameOf: NameOf;
-  /** Null for the newest. */
-  readonly chosen: MessageId | null;
-  readonly onChoose: (id: MessageId) => void;
-}) {
+export function JourneysPanel(
+  props: TimelineProps & {
+    /** Null for the newest. */
+    readonly chosen: MessageId | null;
+    readonly onChoose: (id: MessageId) => void;
+  },
+) {
   const { at, chosen, nameOf, onChoose } = props;
-  const begun = props.journeys.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
+  const begun = props.timeline.journeys.all.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
   const wanted = begun.find(({ id }) => id === chosen);
   const newest = begun.slice(-CHOICE).toReversed();
   const journey = wanted ?? newest[0];

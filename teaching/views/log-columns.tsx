@@ -6,21 +6,13 @@ import {
   snapshotEntriesBetween,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
-import type { Lane } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
-import { lastSeq, LogCell } from './logs.tsx';
+import { lastSeq, LogCell, type LogsProps } from './logs.tsx';
 
 /** Older entries are reached by seeking back. */
 const SHOWN = 30;
 
-interface Props {
-  readonly lanes: readonly Lane[];
-  /** One snapshot per lane, in the same order. */
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
-  readonly nameOf: NameOf;
-}
-
-export function LogColumns({ lanes, snapshots, nameOf }: Props) {
+export function LogColumns({ lanes, snapshots, nameOf }: LogsProps) {
   const end = useRef<HTMLTableRowElement>(null);
   const last = Math.max(0, ...snapshots.map(lastSeq));
   const first = Math.max(1, last - SHOWN + 1);

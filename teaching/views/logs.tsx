@@ -22,14 +22,14 @@ const EPOCH_COLOURS = 6;
 /** Cap on the pending messages rendered per peer; more than any screen fits. */
 const WAITING_SHOWN = 40;
 
-interface Props {
+export interface LogsProps {
   readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly nameOf: NameOf;
 }
 
-export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: Props) {
+export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProps) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
   const last = Math.max(0, ...snapshots.map(lastSeq));
@@ -37,22 +37,45 @@ export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: Props) {
   const room = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
   const first = Math.max(1, last - room + Math.min(waiting, room - 1) + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const rows = lanes.map((lane, index) => {
+    const snapshot = snapshots[index];
+    if (snapshot === undefined) return null;
+    const { log, waiting, doing } = snapshot;
+    const cells = snapshotEntries(log);
+    const before = (cells[0]?.seq ?? 1) - 1;
+    return (
+      <tr key={lane.id} data-gone={doing === 'gone'}>
+        <th scope="row">{lane.name}</th>
+        {numbers.map((seq) => {
+          const cell = cells[seq - before - 1];
+          if (cell === undefined) return <td key={seq} aria-label={texts.nothing} />;
+          return <LogCell key={seq} cell={cell} state={entryStateIn(log, seq)} nameOf={nameOf} />;
+        })}
+        {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
+          <td key={id}>
+            <span className="cell" data-state="waiting" title={texts.legend.waiting}>
+              <b>{texts.place(place)}</b> {texts.inList(text)}
+            </span>
+          </td>
+        ))}
+      </tr>
+    );
+  });
   return (
     <section className="logs" data-many={lanes.length > 6} ref={frame} aria-label={texts.logs}>
       <table>
-        <tbody>
-          {lanes.map((lane, index) => (
-            <Row
-              key={lane.id}
-              lane={lane}
-              snapshot={snapshots[index]}
-              numbers={numbers}
-              nameOf={nameOf}
-            />
-          ))}
-        </tbody>
+        <tbody>{rows}</tbody>
       </table>
-      <Legend />
+      <p className="logs-legend" aria-hidden>
+        {(['final', 'stored', 'queued', 'waiting'] as const).map((state) => (
+          <span key={state}>
+            <i className="cell" data-state={state} /> {texts.legend[state]}
+          </span>
+        ))}
+        <span>
+          <i className="cell-epoch">{texts.inEpoch(2)}</i> {texts.legend.epoch}
+        </span>
+      </p>
     </section>
   );
 });
@@ -60,36 +83,6 @@ export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: Props) {
 /** The number of the last entry. */
 export function lastSeq(snapshot: PeerSnapshot | undefined): number {
   return snapshot?.log.cells[snapshot.log.length - 1]?.seq ?? 0;
-}
-
-function Row(props: {
-  readonly lane: Lane;
-  readonly snapshot: PeerSnapshot | undefined;
-  readonly numbers: readonly number[];
-  readonly nameOf: NameOf;
-}) {
-  const { lane, snapshot, numbers, nameOf } = props;
-  if (snapshot === undefined) return null;
-  const { log, waiting, doing } = snapshot;
-  const cells = snapshotEntries(log);
-  const before = (cells[0]?.seq ?? 1) - 1;
-  return (
-    <tr data-gone={doing === 'gone'}>
-      <th scope="row">{lane.name}</th>
-      {numbers.map((seq) => {
-        const cell = cells[seq - before - 1];
-        if (cell === undefined) return <td key={seq} aria-label={texts.nothing} />;
-        return <LogCell key={seq} cell={cell} state={entryStateIn(log, seq)} nameOf={nameOf} />;
-      })}
-      {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
-        <td key={id}>
-          <span className="cell" data-state="waiting" title={texts.legend.waiting}>
-            <b>{texts.place(place)}</b> {texts.inList(text)}
-          </span>
-        </td>
-      ))}
-    </tr>
-  );
 }
 
 export function LogCell(props: {
@@ -116,20 +109,5 @@ export function LogCell(props: {
         <span className="sr-only">, {texts.legend[state]}</span>
       </span>
     </td>
-  );
-}
-
-function Legend() {
-  return (
-    <p className="logs-legend" aria-hidden>
-      {(['final', 'stored', 'queued', 'waiting'] as const).map((state) => (
-        <span key={state}>
-          <i className="cell" data-state={state} /> {texts.legend[state]}
-        </span>
-      ))}
-      <span>
-        <i className="cell-epoch">{texts.inEpoch(2)}</i> {texts.legend.epoch}
-      </span>
-    </p>
   );
 }

@@ -3,25 +3,24 @@ import './side-tabs.css';
 import { Tabs } from '@base-ui/react/tabs';
 import { useEffect, useState } from 'react';
 import type { MessageId } from '../../shared/model.ts';
-import { type TraceTimeline, lastStop } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { lastStop } from '../../shared/trace/timeline.ts';
+import { texts } from '../i18n/index.ts';
 import { ElectionsPanel } from './elections.tsx';
 import { JourneysPanel } from './journeys.tsx';
 import { type SetConnectionCondition, ConnectionsPanel } from './connections.tsx';
 import { NarrativePanel } from './narrative.tsx';
+import type { TimelineProps } from './timeline-props.ts';
 
 const TABS = ['story', 'elections', 'ways', 'links'] as const;
 
-export function SideTabs(props: {
-  readonly timeline: TraceTimeline;
-  readonly since: number;
-  readonly at: number;
-  readonly nameOf: NameOf;
-  readonly onGo: (at: number) => void;
-  readonly treat?: SetConnectionCondition;
-  /** The message whose journey to show. */
-  readonly message?: MessageId | null;
-}) {
+export function SideTabs(
+  props: TimelineProps & {
+    readonly onGo: (at: number) => void;
+    readonly treat?: SetConnectionCondition;
+    /** The message whose journey to show. */
+    readonly message?: MessageId | null;
+  },
+) {
   const { at, message = null, nameOf, onGo, timeline, since, treat = null } = props;
   const [tab, setTab] = useState<(typeof TABS)[number]>('story');
   const [chosen, setChosen] = useState<MessageId | null>(null);
@@ -47,13 +46,7 @@ export function SideTabs(props: {
         <ElectionsPanel {...seen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="ways">
-        <JourneysPanel
-          journeys={timeline.journeys.all}
-          at={at}
-          nameOf={nameOf}
-          chosen={chosen}
-          onChoose={setChosen}
-        />
+        <JourneysPanel {...seen} chosen={chosen} onChoose={setChosen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
         <ConnectionsPanel timeline={timeline} at={at} nameOf={nameOf} treat={treat} />

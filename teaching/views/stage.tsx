@@ -2,34 +2,27 @@
 import type { ReactNode } from 'react';
 import { coloursOf } from '../../renderer/store/colours.ts';
 import type { PeerSnapshot } from '../../shared/trace/peer-snapshot.ts';
-import type { TraceTimeline } from '../../shared/trace/timeline.ts';
-import type { NameOf } from '../i18n/index.ts';
 import { DiagramBar } from './diagram/diagram-bar.tsx';
 import { FramesAsText } from './frames-as-text.tsx';
 import { type PeerActions, LaneHead, laneHeadSize } from './diagram/lane-head.tsx';
 import { SpaceTimeDiagram } from './diagram/space-time.tsx';
 import type { DiagramOptions } from './diagram/use-diagram.ts';
+import type { DiagramProps } from './diagram/scene.ts';
 
-export function DiagramPane(props: {
-  readonly timeline: TraceTimeline;
+interface Props extends Omit<DiagramProps, 'filter' | 'zoom'> {
   readonly version: number;
-  readonly since: number;
-  readonly at: number;
-  readonly picked: number | null;
-  readonly nameOf: NameOf;
   readonly choice: DiagramOptions;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
   /** Null in read-only views. */
   readonly actions: PeerActions | null;
-  readonly onPick: (frame: number) => void;
-  /** Called when the user drags a frame's arrow away. */
-  readonly onDrag: (frame: number) => void;
   /** Content at the start of the diagram's toolbar. */
   readonly before?: ReactNode;
   readonly children: ReactNode;
-}) {
-  const { before, children, choice, actions, snapshots, onPick, onDrag, picked, ...seen } = props;
+}
+
+export function DiagramPane(props: Props) {
+  const { before, children, choice, actions, snapshots, ...seen } = props;
   const { filter, isText, zoom } = choice;
   const { nameOf, timeline } = seen;
   const colours = coloursOf(timeline.lanes.map(({ key }) => key));
@@ -42,9 +35,6 @@ export function DiagramPane(props: {
         {...seen}
         filter={filter}
         zoom={zoom}
-        picked={picked}
-        onPick={onPick}
-        onDrag={onDrag}
         head={(lane, index, room) => (
           <LaneHead
             lane={lane}

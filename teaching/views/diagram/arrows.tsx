@@ -5,19 +5,14 @@ import { texts } from '../../i18n/index.ts';
 import { Arrow } from './arrow.tsx';
 import { isFrameShown } from './filter.ts';
 import { isBroadcastFrame } from './frame-style.ts';
-import { FRAME_LATENCY_MAX_MS, type DiagramContext, type VisibleTimeRange } from './scene.ts';
+import { FRAME_LATENCY_MAX_MS, type DiagramContext } from './scene.ts';
+import type { ArrowSegment } from './label-layout.ts';
 
 /** Gap between a lane and an arrow's end, in pixels. */
 const GAP = 9;
 
-export function Arrows({
-  scene,
-  window,
-}: {
-  readonly scene: DiagramContext;
-  readonly window: VisibleTimeRange;
-}) {
-  const { timeline, since, labels, axis, filter, room } = scene;
+export function Arrows({ scene }: { readonly scene: DiagramContext }) {
+  const { timeline, since, labels, axis, filter, room, window } = scene;
   const { frames } = timeline;
   const arrows = [];
   labels.begin(axis, room);
@@ -74,8 +69,6 @@ export function frameProgress({ sentAt, due, end }: TracedFrame, at: number): nu
   return Math.min(0.94, Math.max(0.02, (until - sentAt) / takes));
 }
 
-type Line = Parameters<DiagramContext['labels']['placeOf']>[1];
-
 /**
  * Places a label between two adjacent lanes: near the receiver for broadcasts, where the arrows have fanned out, and
  * otherwise near the sender.
@@ -83,7 +76,7 @@ type Line = Parameters<DiagramContext['labels']['placeOf']>[1];
 function wordsOf(
   { number, content, isQuiet }: TracedFrame,
   { letter, nameOf, labels, room, zoom }: DiagramContext,
-  line: Line,
+  line: ArrowSegment,
   whole: number,
 ): { readonly words: string; readonly wordsAt: number; readonly isCrowded?: boolean } {
   const letters = Math.floor((Math.min(room, whole) - 20) / letter);

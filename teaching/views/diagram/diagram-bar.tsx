@@ -7,7 +7,6 @@ import type { Lane } from '../../../shared/trace/timeline.ts';
 import { texts } from '../../i18n/index.ts';
 import { ZOOMS } from './axis.ts';
 import { FRAME_CATEGORIES, type FrameCategory } from './frame-style.ts';
-import { DiagramSwitch } from '../switch.tsx';
 import type { DiagramOptions } from './use-diagram.ts';
 
 export function DiagramBar(props: {
@@ -52,7 +51,14 @@ export function DiagramBar(props: {
           </option>
         ))}
       </select>
-      <DiagramSwitch label={texts.asText} isOn={isText} onChange={setIsText} />
+      <label>
+        <input
+          type="checkbox"
+          checked={isText}
+          onChange={({ target }) => setIsText(target.checked)}
+        />
+        {texts.asText}
+      </label>
       <IconButton
         label={texts.zoomOut}
         Icon={ZoomOut}

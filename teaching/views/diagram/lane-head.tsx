@@ -48,6 +48,19 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   const draft = usePeerDraft(() => actions?.proposal() ?? '');
   const doing = snapshot?.doing ?? 'gone';
   const leader = snapshot?.status?.leader ?? null;
+  const buttonFor = ({ word, label, icon: Icon, isOn = false, perform }: PeerAction) => (
+    <button
+      key={word}
+      type="button"
+      className="lane-act"
+      title={label}
+      aria-label={label}
+      data-on={isOn}
+      onClick={perform}
+    >
+      {size === 'large' ? word : <Icon />}
+    </button>
+  );
   return (
     <div className="lane-head" data-size={size} data-doing={doing}>
       <div className="lane-who">
@@ -66,18 +79,14 @@ export const LaneHead = memo(function LaneHead(props: Props) {
       </div>
       {actions !== null && (
         <div className="lane-acts">
-          {canPeerSend(snapshot) && (
-            <DeedButton
-              word={texts.acts.say}
-              label={texts.say(lane.name)}
-              icon={MessageSquare}
-              hasWord={size === 'large'}
-              perform={draft.begin}
-            />
-          )}
-          {actions.actionsFor(lane, snapshot).map((action) => (
-            <DeedButton key={action.word} {...action} hasWord={size === 'large'} />
-          ))}
+          {canPeerSend(snapshot) &&
+            buttonFor({
+              word: texts.acts.say,
+              label: texts.say(lane.name),
+              icon: MessageSquare,
+              perform: draft.begin,
+            })}
+          {actions.actionsFor(lane, snapshot).map(buttonFor)}
         </div>
       )}
       {actions !== null && draft.text !== null && (
@@ -95,20 +104,4 @@ export const LaneHead = memo(function LaneHead(props: Props) {
 /** A peer that is down or frozen cannot send. */
 export function canPeerSend(snapshot: PeerSnapshot | undefined): boolean {
   return snapshot !== undefined && snapshot.doing !== 'gone' && snapshot.doing !== 'frozen';
-}
-
-function DeedButton(props: PeerAction & { readonly hasWord: boolean }) {
-  const { word, label, icon: Icon, isOn = false, perform, hasWord } = props;
-  return (
-    <button
-      type="button"
-      className="lane-act"
-      title={label}
-      aria-label={label}
-      data-on={isOn}
-      onClick={perform}
-    >
-      {hasWord ? word : <Icon />}
-    </button>
-  );
 }

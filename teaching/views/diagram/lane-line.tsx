@@ -1,17 +1,11 @@
 /** A peer's lifeline, showing its activity and its side of a partition over time. */
 import type { Lane } from '../../../shared/trace/timeline.ts';
 import { partitionPoint } from '../../../shared/trace/timeline.ts';
-import type { DiagramContext, VisibleTimeRange } from './scene.ts';
+import type { DiagramContext } from './scene.ts';
 
-interface Props {
-  readonly scene: DiagramContext;
-  readonly window: VisibleTimeRange;
-  readonly lane: Lane;
-}
-
-export function LaneLine({ scene, window, lane }: Props) {
+export function LaneLine({ scene, lane }: { readonly scene: DiagramContext; readonly lane: Lane }) {
   const { spans } = lane;
-  const { yOf, xOf, room, since } = scene;
+  const { yOf, xOf, room, since, window } = scene;
   const x = xOf(lane.id);
   const first = Math.max(0, partitionPoint(spans, (span) => span.from > window.from) - 1);
   const pieces = [];

@@ -3,21 +3,15 @@ import { partitionPoint } from '../../../shared/trace/timeline.ts';
 import type { NarrativeItem } from '../../../shared/trace/narrative.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
-import type { DiagramContext, VisibleTimeRange } from './scene.ts';
+import type { DiagramContext } from './scene.ts';
 
 /** Width factor of bold text. */
 const BOLD = 1.13;
 /** With fewer pixels than this beside a lane, the label moves to the other side. */
 const BESIDE = 60;
 
-export function LaneMarkers({
-  scene,
-  window,
-}: {
-  readonly scene: DiagramContext;
-  readonly window: VisibleTimeRange;
-}) {
-  const { letter, timeline, right, xOf, yOf, since, room, zoom } = scene;
+export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
+  const { letter, timeline, right, xOf, yOf, since, room, zoom, window } = scene;
   const { narrative, lanes } = timeline;
   const marks = [];
   const first = partitionPoint(narrative, (each) => each.at >= Math.max(window.from, since));

@@ -4,16 +4,16 @@
  */
 import './space-time.css';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { type Lane, type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../../i18n/index.ts';
+import { type Lane, partitionPoint } from '../../../shared/trace/timeline.ts';
+import { texts } from '../../i18n/index.ts';
 import { Arrows } from './arrows.tsx';
 import { TimeAxis } from './axis.ts';
-import { type FrameFilter, showsHeartbeats } from './filter.ts';
+import { showsHeartbeats } from './filter.ts';
 import { FRAME_CATEGORIES } from './frame-style.ts';
 import { LabelLayout } from './label-layout.ts';
 import { LaneLine } from './lane-line.tsx';
 import { LaneMarkers } from './markers.tsx';
-import { FRAME_LATENCY_MAX_MS, type DiagramContext, type VisibleTimeRange } from './scene.ts';
+import { FRAME_LATENCY_MAX_MS, type DiagramContext, type DiagramProps } from './scene.ts';
 import { useSize } from '../use-size.ts';
 
 /** Top padding before the first instant, in pixels. */
@@ -33,31 +33,47 @@ const PHONE_ZOOM = 1.6;
 /** Approximate character width, in pixels. */
 const LETTER = { usual: 6.2, phone: 7.2 } as const;
 
-interface Props {
-  readonly timeline: TraceTimeline;
+interface Props extends DiagramProps {
   readonly version: number;
-  readonly since: number;
-  readonly at: number;
-  readonly picked: number | null;
-  readonly filter: FrameFilter;
-  readonly zoom: number;
   readonly isPhone?: boolean;
-  readonly nameOf: NameOf;
-  readonly onPick: (frame: number) => void;
-  /** Called when the user drags a frame's arrow away. */
-  readonly onDrag: (frame: number) => void;
   /** Renders a lane's head; `room` is the lane's width. */
   readonly head: (lane: Lane, index: number, room: number) => ReactNode;
 }
 
 export function SpaceTimeDiagram(props: Props) {
-  const { timeline, since, at, head } = props;
+  const { timeline, since, at, filter, zoom, head, isPhone = false } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(scroller);
   const [top, setTop] = useState(0);
-  const { scene, xs } = useScene(props, width);
-  const { axis, now, room } = scene;
+  const withLife = showsHeartbeats(filter);
+  const axis = useMemo(
+    () => new TimeAxis(timeline, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
+    [isPhone, timeline, since, withLife, zoom],
+  );
+  axis.grow();
+  const [labels] = useState(() => new LabelLayout());
   const { lanes } = timeline;
+  const xs = isPhone
+    ? between(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
+    : placesOf(lanes.length, width);
+  const [first = 0, second = first + width] = xs;
+  const scene: DiagramContext = {
+    ...props,
+    axis,
+    labels,
+    window: {
+      from: Math.max(since, axis.timeAt(top - TOP - MARGIN)),
+      to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + FRAME_LATENCY_MAX_MS),
+    },
+    now: TOP + axis.yOf(at),
+    room: second - first,
+    letter: isPhone ? LETTER.phone : LETTER.usual,
+    left: isPhone ? 0 : GUTTER - 8,
+    right: isPhone ? width : (xs.at(-1) ?? 0) + 60,
+    xOf: (peer) => xs[lanes.findIndex(({ id }) => id === peer)] ?? 0,
+    yOf: (at) => TOP + axis.yOf(at),
+  };
+  const { now, room } = scene;
 
   // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
@@ -65,10 +81,6 @@ export function SpaceTimeDiagram(props: Props) {
     if (element !== null) element.scrollTop = now + BELOW - element.clientHeight;
   }, [now]);
 
-  const window: VisibleTimeRange = {
-    from: Math.max(since, axis.timeAt(top - TOP - MARGIN)),
-    to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + FRAME_LATENCY_MAX_MS),
-  };
   return (
     <section className="diagram" aria-label={texts.diagram}>
       <div className="heads">
@@ -91,11 +103,11 @@ export function SpaceTimeDiagram(props: Props) {
         <svg className="drawing" width={width} height={Math.max(height, now + BELOW)} aria-hidden>
           <ArrowHeads />
           {lanes.map((lane) => (
-            <LaneLine key={lane.id} scene={scene} window={window} lane={lane} />
+            <LaneLine key={lane.id} scene={scene} lane={lane} />
           ))}
-          <Folds scene={scene} window={window} />
-          <Arrows scene={scene} window={window} />
-          <LaneMarkers scene={scene} window={window} />
+          <Folds scene={scene} />
+          <Arrows scene={scene} />
+          <LaneMarkers scene={scene} />
           <line className="now" x1={scene.left} x2={scene.right} y1={now} y2={now} />
           <text className="now-word" x={8} y={now + 4}>
             {texts.seconds(at - since)}
@@ -105,39 +117,6 @@ export function SpaceTimeDiagram(props: Props) {
       </div>
     </section>
   );
-}
-
-/** Computes the layout for this width. */
-function useScene(
-  props: Props,
-  width: number,
-): { readonly scene: DiagramContext; readonly xs: readonly number[] } {
-  const { timeline, since, at, filter, zoom, isPhone = false } = props;
-  const withLife = showsHeartbeats(filter);
-  const axis = useMemo(
-    () => new TimeAxis(timeline, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
-    [isPhone, timeline, since, withLife, zoom],
-  );
-  axis.grow();
-  const [labels] = useState(() => new LabelLayout());
-  const { lanes } = timeline;
-  const xs = isPhone
-    ? between(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
-    : placesOf(lanes.length, width);
-  const [first = 0, second = first + width] = xs;
-  const scene: DiagramContext = {
-    ...props,
-    axis,
-    labels,
-    now: TOP + axis.yOf(at),
-    room: second - first,
-    letter: isPhone ? LETTER.phone : LETTER.usual,
-    left: isPhone ? 0 : GUTTER - 8,
-    right: isPhone ? width : (xs.at(-1) ?? 0) + 60,
-    xOf: (peer) => xs[lanes.findIndex(({ id }) => id === peer)] ?? 0,
-    yOf: (at) => TOP + axis.yOf(at),
-  };
-  return { scene, xs };
 }
 
 /** The x coordinate of each lane. */
@@ -190,14 +169,8 @@ function ArrowHeads() {
 }
 
 /** Marks each compressed idle period with its duration. */
-function Folds({
-  scene,
-  window,
-}: {
-  readonly scene: DiagramContext;
-  readonly window: VisibleTimeRange;
-}) {
-  const { axis, filter, left, right, zoom } = scene;
+function Folds({ scene }: { readonly scene: DiagramContext }) {
+  const { axis, filter, left, right, window, zoom } = scene;
   // When zoomed out there is no room for labels.
   const withWords = zoom >= 1;
   const first = partitionPoint(axis.folds, (fold) => fold.to >= window.from);

@@ -1,0 +1,11 @@
+import type { TraceTimeline } from '../../shared/trace/timeline.ts';
+import type { NameOf } from '../i18n/index.ts';
+
+/** The part of a timeline that a view shows. */
+export interface TimelineProps {
+  readonly timeline: TraceTimeline;
+  readonly since: number;
+  /** The playhead. */
+  readonly at: number;
+  readonly nameOf: NameOf;
+}
