@@ -17,7 +17,7 @@ import { useDiagram } from '../views/diagram/use-diagram.ts';
 import { usePeerSnapshots } from '../views/use-snapshots.ts';
 import { VerdictBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
-import { type TracedFrame, type TraceTimeline, verdictAt } from '../../shared/trace/timeline.ts';
+import { verdictAt } from '../../shared/trace/timeline.ts';
 import { LabCard } from './lab-card.tsx';
 import { labPeerActions } from './lab-actions.ts';
 import type { InspectorSession } from './live.ts';
@@ -63,9 +63,27 @@ export function InspectorApp({ bridge, live, view }: Props) {
     undo: null,
   });
   const seen = { timeline, since, at, nameOf };
+  // A recording's later events are already known.
+  const isPast = at < timeline.until;
+  // Only the logs of traced peers are known.
+  const isWatched = (_: unknown, index: number): boolean =>
+    timeline.lanes[index]?.isWatched === true;
   return (
     <div className="page">
-      <Header bridge={bridge} live={live} view={view} />
+      <header className="top">
+        <h1>{view.title}</h1>
+        <VerdictBadge judgement={verdictAt(timeline, at)} />
+        <div className="top-end">
+          {!isRecording && (
+            <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />
+          )}
+          <IconButton
+            label={texts.live.open}
+            Icon={FolderOpen}
+            onClick={() => void bridge.open()}
+          />
+        </div>
+      </header>
       <DiagramPane
         {...seen}
         version={version}
@@ -77,8 +95,16 @@ export function InspectorApp({ bridge, live, view }: Props) {
         // A frame between real peers cannot be dropped; dragging only selects it.
         onDrag={live.pick}
       >
-        <Caption {...seen} frame={explained} />
-        <WatchedLogs timeline={timeline} snapshots={snapshots} nameOf={nameOf} />
+        {explained === undefined ? (
+          <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>
+        ) : (
+          <FrameExplanation frame={explained} nameOf={nameOf} />
+        )}
+        <LogRows
+          lanes={timeline.lanes.filter(isWatched)}
+          snapshots={snapshots.filter(isWatched)}
+          nameOf={nameOf}
+        />
       </DiagramPane>
       <aside className="side">
         {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}
@@ -86,55 +112,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
       </aside>
       <Controls live={live} isRecording={isRecording} />
     </div>
-  );
-}
-
-function Header({ bridge, live, view }: Props) {
-  const { at, timeline } = useStore(live.store);
-  return (
-    <header className="top">
-      <h1>{view.title}</h1>
-      <VerdictBadge judgement={verdictAt(timeline, at)} />
-      <div className="top-end">
-        {view.kind !== 'recording' && (
-          <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />
-        )}
-        <IconButton label={texts.live.open} Icon={FolderOpen} onClick={() => void bridge.open()} />
-      </div>
-    </header>
-  );
-}
-
-function Caption(props: {
-  readonly timeline: TraceTimeline;
-  readonly at: number;
-  readonly frame: TracedFrame | undefined;
-  readonly nameOf: NameOf;
-}) {
-  const { timeline, at, frame, nameOf } = props;
-  if (frame === undefined) {
-    // A recording's later events are already known.
-    const isPast = at < timeline.until;
-    return <p className="caption">{isPast ? texts.captionEmpty : texts.live.waiting}</p>;
-  }
-  return <FrameExplanation frame={frame} nameOf={nameOf} />;
-}
-
-/** Only the logs of traced peers are known. */
-function WatchedLogs(props: {
-  readonly timeline: TraceTimeline;
-  readonly snapshots: ReturnType<typeof usePeerSnapshots>;
-  readonly nameOf: NameOf;
-}) {
-  const { timeline, snapshots, nameOf } = props;
-  const isWatched = (_: unknown, index: number): boolean =>
-    timeline.lanes[index]?.isWatched === true;
-  return (
-    <LogRows
-      lanes={timeline.lanes.filter(isWatched)}
-      snapshots={snapshots.filter(isWatched)}
-      nameOf={nameOf}
-    />
   );
 }
 

@@ -109,21 +109,16 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
         </DiagramPane>
       )}
       <aside className="side">
-        {isRecorded && <RecordingCard />}
+        {isRecorded && (
+          <section className="lesson" aria-label={texts.recording.title}>
+            <h2>{texts.recording.title}</h2>
+            <p>{texts.recording.text}</p>
+          </section>
+        )}
         {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
         <SideTabs {...seen} onGo={onGo} />
       </aside>
       <PlaybackControls />
     </div>
-  );
-}
-
-function RecordingCard() {
-  const { title, text } = texts.recording;
-  return (
-    <section className="lesson" aria-label={title}>
-      <h2>{title}</h2>
-      <p>{text}</p>
-    </section>
   );
 }

@@ -17,7 +17,11 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   const session = usePlaygroundSession();
   const isRecorded = usePlaygroundState((view) => view.isRecorded);
   const file = useRef<HTMLInputElement>(null);
-  const [notice, setNotice] = useNotice();
+  const [notice, setNotice] = useState('');
+  useEffect(() => {
+    const timer = setTimeout(() => setNotice(''), NOTICE_MS);
+    return () => clearTimeout(timer);
+  }, [notice]);
 
   const show = (shared: SharedRun | null): void => {
     if (shared === null) setNotice(texts.notARun);
@@ -100,14 +104,4 @@ function download(text: string): void {
   link.download = texts.fileName;
   link.click();
   URL.revokeObjectURL(url);
-}
-
-/** A notice that clears itself after {@link NOTICE_MS}. */
-function useNotice(): readonly [string, (notice: string) => void] {
-  const [notice, setNotice] = useState('');
-  useEffect(() => {
-    const timer = setTimeout(() => setNotice(''), NOTICE_MS);
-    return () => clearTimeout(timer);
-  }, [notice]);
-  return [notice, setNotice];
 }

@@ -46,7 +46,8 @@ export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
     if (altKey || element?.matches(TAKEN) === true) return;
     const isPressed = element !== null && element.closest(PRESSED) !== null;
     const isCommand = ctrlKey || metaKey;
-    const act = isCommand ? commandOf(key, moves) : actOf(key, moves, isPressed);
+    if (isCommand && key !== 'z') return;
+    const act = isCommand ? moves.undo : actOf(key, moves, isPressed);
     if (act === null) return;
     event.preventDefault();
     act();
@@ -58,10 +59,6 @@ export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
 function leaveButton({ detail }: MouseEvent): void {
   const { activeElement } = document;
   if (detail > 0 && activeElement instanceof HTMLButtonElement) activeElement.blur();
-}
-
-function commandOf(key: string, moves: PlaybackKeyHandlers): (() => void) | null {
-  return key === 'z' ? moves.undo : null;
 }
 
 function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (() => void) | null {

@@ -57,8 +57,10 @@ interface Props {
 }
 
 export function PhonePage(props: Props) {
-  const { actions, snapshots, nameOf, onLanguage } = props;
-  const { isPlaying, isRecorded, timeline, run } = usePlaygroundState((all) => all);
+  const { actions, choice, explained, snapshots, nameOf, onDrag, onGo, onLanguage, onPick } = props;
+  const view = usePlaygroundState((all) => all);
+  const { at, isPlaying, isRecorded, picked, timeline, run, version } = view;
+  const seen = { timeline, since: run.since, at, nameOf, picked, onPick };
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMore, setIsMore] = useState(false);
@@ -80,7 +82,36 @@ export function PhonePage(props: Props) {
         <IconButton label={texts.more} size={24} Icon={Menu} onClick={() => setIsMore(true)} />
       </header>
       <main className="phone-main">
-        <Panels {...props} onPeer={setPeer} />
+        <Tabs.Panel className="phone-part phone-peers" value="peers">
+          <PeerCircle {...seen} snapshots={snapshots} onPeer={setPeer} />
+          <PhoneGuide nameOf={nameOf} />
+        </Tabs.Panel>
+        <Tabs.Panel className="phone-part" value="lesson">
+          {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
+        </Tabs.Panel>
+        <Tabs.Panel className="phone-part" value="diagram">
+          <SpaceTimeDiagram
+            {...seen}
+            version={version}
+            filter={choice.filter}
+            zoom={choice.zoom}
+            isPhone
+            onDrag={onDrag}
+            head={({ id, name }) => (
+              <button type="button" onClick={() => setPeer(id)}>
+                {name}
+              </button>
+            )}
+          />
+          <FrameCaption frame={explained} nameOf={nameOf} />
+        </Tabs.Panel>
+        <Tabs.Panel className="phone-part" value="logs">
+          <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
+          <VerdictBadge judgement={verdictAt(timeline, at)} />
+        </Tabs.Panel>
+        <Tabs.Panel className="phone-part" value="story">
+          <SideTabs {...seen} onGo={onGo} />
+        </Tabs.Panel>
       </main>
       <footer className="phone-controls">
         <StepButtons />
@@ -109,54 +140,5 @@ export function PhonePage(props: Props) {
       )}
       <MoreSheet isOpen={isMore} onClose={() => setIsMore(false)} onLanguage={onLanguage} />
     </Tabs.Root>
-  );
-}
-
-/** The tabs' panels; only the selected one is visible. */
-function Panels(props: Props & { readonly onPeer: (peer: PeerId) => void }) {
-  const { choice, explained, snapshots, nameOf, onGo, onPeer, onPick, onDrag } = props;
-  const { at, picked, timeline, run, version } = usePlaygroundState((all) => all);
-  const seen = { timeline, since: run.since, at, nameOf };
-  return (
-    <>
-      <Tabs.Panel className="phone-part phone-peers" value="peers">
-        <PeerCircle
-          {...seen}
-          picked={picked}
-          snapshots={snapshots}
-          onPick={onPick}
-          onPeer={onPeer}
-        />
-        <PhoneGuide nameOf={nameOf} />
-      </Tabs.Panel>
-      <Tabs.Panel className="phone-part" value="lesson">
-        {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
-      </Tabs.Panel>
-      <Tabs.Panel className="phone-part" value="diagram">
-        <SpaceTimeDiagram
-          {...seen}
-          version={version}
-          picked={picked}
-          filter={choice.filter}
-          zoom={choice.zoom}
-          isPhone
-          onPick={onPick}
-          onDrag={onDrag}
-          head={({ id, name }) => (
-            <button type="button" onClick={() => onPeer(id)}>
-              {name}
-            </button>
-          )}
-        />
-        <FrameCaption frame={explained} nameOf={nameOf} />
-      </Tabs.Panel>
-      <Tabs.Panel className="phone-part" value="logs">
-        <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
-        <VerdictBadge judgement={verdictAt(timeline, at)} />
-      </Tabs.Panel>
-      <Tabs.Panel className="phone-part" value="story">
-        <SideTabs {...seen} onGo={onGo} />
-      </Tabs.Panel>
-    </>
   );
 }
