@@ -6,9 +6,10 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
+import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
-import type { ShownEvent } from '../user-interface.ts';
+import type { SessionActions, ShownEvent } from '../user-interface.ts';
 import { entryFields, payloadFields, topicField } from './entry-fields.ts';
 import { safeJson } from './json-writer.ts';
 import { refField } from './correlation-id.ts';
@@ -18,21 +19,26 @@ import { StatusThrottle } from './status-throttle.ts';
 const HISTORY_CHUNK = 256;
 
 export class JsonEventWriter {
+  protected readonly session: SessionActions;
+  readonly #verifies: boolean;
   readonly #output: BufferedStdout;
   /** Topics announced for messages that are not final yet. */
   readonly #topicAssignments: TopicAssignments = {};
   readonly #statuses: StatusThrottle;
 
-  constructor(output: BufferedStdout, currentStatus: () => PeerStatus | undefined) {
+  /** `verifies`: check the signature of each final message and report the result, which costs time. */
+  constructor(output: BufferedStdout, session: SessionActions, verifies = false) {
+    this.session = session;
+    this.#verifies = verifies;
     this.#output = output;
     this.#statuses = new StatusThrottle(
       (status) => output.line(lineOf({ kind: 'status', status })),
-      currentStatus,
+      () => session.peer()?.status(),
     );
   }
 
   /** Writes an event that the peer emitted. `status` events are throttled. */
-  peerEvent(event: ShownEvent): void {
+  show(event: ShownEvent): void {
     if (event.kind === 'status') this.#statuses.offer(event.status);
     else this.#output.line(lineOf(event));
   }
@@ -47,25 +53,26 @@ export class JsonEventWriter {
     this.#statuses.flush();
   }
 
-  /** With a `verifier`, each message gets a `signed` field. */
-  final(entries: readonly Entry[], verifier: Peer | null, decided: Decisions): void {
+  showFinal(entries: readonly Entry[]): void {
+    const peer = this.session.peer();
+    const decided = peer?.decisionsFrom(entries[0]?.seq ?? 1) ?? NOTHING_DECIDED;
     for (const entry of entries) {
       const fields = finalFields(entry, decided, this.#topicAssignments);
       const signed =
-        verifier !== null && entry.kind === 'message'
-          ? `,"signed":${verifier.history.isSigned(entry)}`
+        this.#verifies && peer !== null && entry.kind === 'message'
+          ? `,"signed":${peer.history.isSigned(entry)}`
           : '';
       this.#output.line(`{"event":"final",${fields}${signed}}`);
     }
   }
 
-  error(error: PeerError, correlationId: unknown): void {
+  showError(error: PeerError, correlationId?: unknown): void {
     this.#output.line(lineOf({ kind: 'error', error, correlationId }));
   }
 
   /** Rejects a command with BAD_COMMAND. */
   reject(message: string, correlationId: unknown): void {
-    this.error({ code: 'BAD_COMMAND', message, fatal: false }, correlationId);
+    this.showError({ code: 'BAD_COMMAND', message, fatal: false }, correlationId);
   }
 
   /** Writes an event that answers a command. */
@@ -77,7 +84,7 @@ export class JsonEventWriter {
     this.#output.longLine(() => historyLine(peer, { from, limit, correlationId }));
   }
 
-  trace(facts: readonly ReportedTraceEvent[]): void {
+  showFacts(facts: readonly ReportedTraceEvent[]): void {
     this.#output.line(JSON.stringify({ event: 'facts', facts }));
   }
 }

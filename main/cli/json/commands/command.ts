@@ -59,7 +59,7 @@ export function blockingCommand<Fields>(
     const outcome = await (parsed.success
       ? run(parsed.output, context)
       : badCommandAsync(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
-    if (!outcome.ok) context.events.error(outcome.error, context.correlationId);
+    if (!outcome.ok) context.events.showError(outcome.error, context.correlationId);
   };
 }
 
@@ -77,7 +77,7 @@ export function reportRejection(
   { events, correlationId }: JsonCommandContext,
 ): void {
   void outcome.then((settled) => {
-    if (!settled.ok) events.error(settled.error, correlationId);
+    if (!settled.ok) events.showError(settled.error, correlationId);
   });
 }
 
@@ -89,5 +89,5 @@ export async function replyWith(
 ): Promise<void> {
   const settled = await outcome;
   if (settled.ok) events.reply(event, settled.value, correlationId);
-  else events.error(settled.error, correlationId);
+  else events.showError(settled.error, correlationId);
 }
