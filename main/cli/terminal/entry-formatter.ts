@@ -13,7 +13,6 @@ import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts'
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { describeInfoRecord } from './group-info.ts';
-import { describeListOrTopicRecord } from './lists-and-topics.ts';
 import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
 
@@ -128,15 +127,19 @@ export class EntryFormatter {
       case 'hiding':
         return ` ${payload.isHidden ? 'has hidden' : 'shows again'} ${this.#numberOf(payload.message)}`;
       case 'pick':
+        return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${this.#numberOf(payload.message)}`;
       case 'option':
+        return ` added option ${payload.option} to ${this.#numberOf(payload.message)}: ${printable(payload.label)}`;
       case 'closing':
+        return ` closed ${this.#numberOf(payload.message)}`;
       case 'topic-assignment':
+        return ` writes in ${this.#topicName(payload.topic)}`;
       case 'move':
+        return ` moved ${this.#numberOf(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${this.#topicName(payload.topic)}`}`;
       case 'topic':
-        return describeListOrTopicRecord(payload, {
-          numberOf: (id) => this.#numberOf(id),
-          topicName: (id) => this.#topicName(id),
-        });
+        if ('name' in payload)
+          return ` ${payload.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(payload.name)}`;
+        return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${this.#topicName(payload.topic)}`;
       case 'erased':
         return ': (deleted)';
       case 'group-name':

@@ -1,13 +1,6 @@
 /** The terminal's commands for lists and topics, and the lines that it prints for their records. */
-import type {
-  MessageId,
-  PersonKey,
-  SendOutcome,
-  TopicId,
-  TopicView,
-} from '../../../shared/model.ts';
+import type { PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
 import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
-import type { Payload } from '../../../shared/record/payload.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/replica-host/commands/list-commands.ts';
@@ -119,36 +112,4 @@ function optionIn(typed: string, usualSeats: number): NewOption {
 
 function topicLine({ isClosed, name }: TopicView): string {
   return `-- ${printable(name)}${isClosed ? ' (closed)' : ''}`;
-}
-
-/** Look-ups for the line of a record: a message's sequence number and a topic's name, both formatted for the terminal. */
-interface RecordLookups {
-  readonly numberOf: (message: MessageId) => string;
-  readonly topicName: (topic: TopicId) => string;
-}
-
-/** Describes a record. The terminal prints this after the author's name. */
-export function describeListOrTopicRecord(
-  payload: Extract<
-    Payload,
-    { readonly kind: 'pick' | 'option' | 'closing' | 'topic-assignment' | 'move' | 'topic' }
-  >,
-  { numberOf, topicName }: RecordLookups,
-): string {
-  switch (payload.kind) {
-    case 'pick':
-      return ` ${payload.isOn ? 'picked' : 'gave back'} option ${payload.option} of ${numberOf(payload.message)}`;
-    case 'option':
-      return ` added option ${payload.option} to ${numberOf(payload.message)}: ${printable(payload.label)}`;
-    case 'closing':
-      return ` closed ${numberOf(payload.message)}`;
-    case 'topic-assignment':
-      return ` writes in ${topicName(payload.topic)}`;
-    case 'move':
-      return ` moved ${numberOf(payload.message)} ${payload.topic === null ? 'out of its topic' : `to ${topicName(payload.topic)}`}`;
-    case 'topic':
-      if ('name' in payload)
-        return ` ${payload.verb === 'open' ? 'opened the topic' : 'renamed a topic to'} ${printable(payload.name)}`;
-      return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${topicName(payload.topic)}`;
-  }
 }
