@@ -66,18 +66,13 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
       const staysInTray = !quits && (await closing.tray.applySettings());
       // With always-on, the app keeps running without a tray icon too, and its window is minimised.
       const isAlwaysOn = !quits && closing.store.settings().alwaysOn === true;
-      // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be
-      // waiting.
-      const mayStop = async (): Promise<boolean> =>
-        (quits || (await mayStopWaiting(window, closing, sessionEnd))) &&
-        (await mayQuitUnreplicated(window, closing.manager, sessionEnd));
       const ends = !staysInTray && !isAlwaysOn && (await mayStopSending(window, sessionEnd));
       if (ends && !sessionEnd.aborted) await closing.manager.flushMail();
       const staysOpen = ends
         ? await staysOpenForInvitees(window, closing, sessionEnd)
         : !staysInTray && isAlwaysOn;
       if (staysOpen) window.minimize();
-      else if (ends && (await mayStop())) {
+      else if (ends && (await mayStop(window, closing.manager, sessionEnd, quits))) {
         await shutDownAndQuit(window, closing);
         return;
       }
@@ -131,25 +126,24 @@ async function mayStopSending(window: BrowserWindow, sessionEnd: AbortSignal): P
   return sessionEnd.aborted || confirm(window, sessionEnd, unfinishedFilesWarning());
 }
 
-/** Asks for confirmation if there are unreplicated messages or files, except at shutdown or logout. */
-async function mayQuitUnreplicated(
+/**
+ * Asks for confirmation, except at shutdown or logout: if a join is unfinished and its request is in no mailbox, so that quitting
+ * would stall it, and if there are unreplicated messages or files.
+ */
+async function mayStop(
   window: BrowserWindow,
   manager: GroupManager,
   sessionEnd: AbortSignal,
+  quits: boolean,
 ): Promise<boolean> {
+  // An explicit quit skips the question about unfinished joins; a user who only closes the window may still be waiting.
+  if (!quits && manager.hasUnpostedJoin && !sessionEnd.aborted) {
+    const { close, detail, keepWaiting, message } = t.joining.closing;
+    const buttons = [keepWaiting, close];
+    if (!(await confirm(window, sessionEnd, { message, detail, buttons }))) return false;
+  }
   const question = quitWarning(manager.unreplicated);
   return question === null || sessionEnd.aborted || confirm(window, sessionEnd, question);
-}
-
-/** Asks for confirmation if a join is unfinished and its request is in no mailbox, so that quitting would stall it. */
-async function mayStopWaiting(
-  window: BrowserWindow,
-  { manager }: ShutdownOptions,
-  sessionEnd: AbortSignal,
-): Promise<boolean> {
-  if (!manager.hasUnpostedJoin || sessionEnd.aborted) return true;
-  const { close, detail, keepWaiting, message } = t.joining.closing;
-  return confirm(window, sessionEnd, { message, detail, buttons: [keepWaiting, close] });
 }
 
 /**

@@ -11,18 +11,19 @@ import { ok } from '../../shared/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../export/formats.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';
-import { createAttachmentHandlers } from './files/attachment-requests.ts';
+import {
+  type AttachmentHandlerOptions,
+  createAttachmentHandlers,
+} from './files/attachment-requests.ts';
 import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../peer/groups/drafts/draft-files.ts';
 import { groupTitleOf } from '../peer/groups/group-card.ts';
 import type { SettingsStore } from '../peer/groups/settings-store.ts';
-import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import type { PhonePages } from './phone-pages.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
 
-export interface SystemHandlerOptions {
-  readonly manager: Pick<GroupManager, 'get'>;
+export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly windowSession: Pick<WindowSession, 'startScreen'>;
   readonly store: SettingsStore;
   readonly pages: Pick<PhonePages, 'serve'>;
@@ -38,10 +39,6 @@ export interface SystemHandlerOptions {
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
   readonly askWhere: (title: string, form: ExportFormat) => Promise<string | null>;
-  /** Shows the save dialog for this file name; null if the user cancels. */
-  readonly askWhereFile: (name: string) => Promise<string | null>;
-  /** Drags this file out of the window. */
-  readonly startDrag: (path: string) => void;
   /** Shows a long task's progress, from 0 to 1; null when it has ended. */
   readonly showProgress: (share: number | null) => void;
 }
@@ -70,14 +67,7 @@ export function createSystemHandlers(
       saved = path;
       return ok(path);
     },
-    ...createAttachmentHandlers({
-      askWhereFile,
-      manager,
-      startDrag: options.startDrag,
-      onSaved: (path) => {
-        saved = path;
-      },
-    }),
+    ...createAttachmentHandlers(options, (path) => (saved = path)),
     ...createDraftFiles(store),
     saveRecoveryFile: async ({ text }) => {
       const path = await askWhereFile(RECOVERY_FILE_NAME);

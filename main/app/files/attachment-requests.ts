@@ -17,11 +17,11 @@ import { saveFile } from './save-dialog.ts';
 import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';
 
-interface AttachmentHandlerOptions {
+export interface AttachmentHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   /** Shows the save dialog for this file name; null if the user cancels. */
   readonly askWhereFile: (name: string) => Promise<string | null>;
-  readonly onSaved: (path: string) => void;
+  /** Drags this file out of the window. */
   readonly startDrag: (path: string) => void;
 }
 
@@ -30,8 +30,10 @@ type AttachmentHandlers = Pick<
   'copyPicture' | 'dragFile' | 'isAnimated' | 'openFile' | 'saveFile'
 >;
 
-export function createAttachmentHandlers(options: AttachmentHandlerOptions): AttachmentHandlers {
-  const { askWhereFile, manager, onSaved, startDrag } = options;
+export function createAttachmentHandlers(
+  { askWhereFile, manager, startDrag }: AttachmentHandlerOptions,
+  onSaved: (path: string) => void,
+): AttachmentHandlers {
   return {
     saveFile: async ({ group, message }) => {
       const open = manager.get(group)?.open ?? null;

@@ -131,52 +131,44 @@ export class InspectorWindows {
   }
 
   #open(content: InspectorContent, message: MessageId | null): BrowserWindow {
-    const window = openInspectorWindow(content, message, this.#options);
-    window.webContents.ipc.handle(INSPECTOR_CHANNELS.open, () => this.openRecording());
+    const { icon, log, preload } = this.#options;
+    const window = new BrowserWindow({
+      width: 1280,
+      height: 860,
+      minWidth: 900,
+      minHeight: 560,
+      title: content.view.title,
+      backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
+      ...(icon === null ? {} : { icon }),
+      webPreferences: pagePreferences(preload),
+    });
+    confineRenderer(window.webContents, INSPECTOR_URL, log);
+    const facts = recordTrace(content, (fresh) => {
+      if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
+    });
+    const { ipc } = window.webContents;
+    ipc.handle(INSPECTOR_CHANNELS.getView, (): InspectorView => {
+      // Windows has no way to pause a process.
+      const canPause = process.platform !== 'win32';
+      return { ...content.view, canPause, language, facts: facts.all, message };
+    });
+    ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => content.act(asked));
+    ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));
+    ipc.handle(INSPECTOR_CHANNELS.open, () => this.openRecording());
+    let isClosing = false;
+    window.on('close', (event) => {
+      event.preventDefault();
+      if (isClosing) return;
+      isClosing = true;
+      void facts.end().finally(() => window.destroy());
+    });
+    // A window can be destroyed without a `close` event.
+    window.once('closed', () => void facts.end());
+    window.loadURL(INSPECTOR_URL).catch((error: Error) => {
+      log.error('page-not-loaded', { reason: error.message });
+    });
     return window;
   }
-}
-
-function openInspectorWindow(
-  content: InspectorContent,
-  message: MessageId | null,
-  { icon, log, preload }: InspectorWindowsOptions,
-): BrowserWindow {
-  const window = new BrowserWindow({
-    width: 1280,
-    height: 860,
-    minWidth: 900,
-    minHeight: 560,
-    title: content.view.title,
-    backgroundColor: nativeTheme.shouldUseDarkColors ? background.dark : background.light,
-    ...(icon === null ? {} : { icon }),
-    webPreferences: pagePreferences(preload),
-  });
-  confineRenderer(window.webContents, INSPECTOR_URL, log);
-  const facts = recordTrace(content, (fresh) => {
-    if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
-  });
-  const { ipc } = window.webContents;
-  ipc.handle(INSPECTOR_CHANNELS.getView, (): InspectorView => {
-    // Windows has no way to pause a process.
-    const canPause = process.platform !== 'win32';
-    return { ...content.view, canPause, language, facts: facts.all, message };
-  });
-  ipc.handle(INSPECTOR_CHANNELS.act, (_event, asked: unknown) => content.act(asked));
-  ipc.handle(INSPECTOR_CHANNELS.save, () => save(window, facts.all));
-  let isClosing = false;
-  window.on('close', (event) => {
-    event.preventDefault();
-    if (isClosing) return;
-    isClosing = true;
-    void facts.end().finally(() => window.destroy());
-  });
-  // A window can be destroyed without a `close` event.
-  window.once('closed', () => void facts.end());
-  window.loadURL(INSPECTOR_URL).catch((error: Error) => {
-    log.error('page-not-loaded', { reason: error.message });
-  });
-  return window;
 }
 
 /** Saves a recording to a path that the user chooses. */

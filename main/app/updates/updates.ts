@@ -60,26 +60,19 @@ export class Updates {
       if (answer?.isUpdateAvailable !== true) return;
       const { releaseNotes, version } = answer.updateInfo;
       const news = typeof releaseNotes === 'string' ? releaseHighlights(releaseNotes) : [];
-      this.#found = { version, news, isReady: canInstall && (await this.#awaitDownload(answer)) };
+      let isReady = canInstall;
+      try {
+        if (canInstall) await answer.downloadPromise;
+      } catch (error) {
+        // The user is sent to the release page instead.
+        isReady = false;
+        log.warn('update-not-fetched', { why: (error as Error).message });
+      }
+      this.#found = { version, news, isReady };
       changed();
     } catch (error) {
       // Usually the network is down. The next daily check tries again.
       log.info('no-update-heard', { why: (error as Error).message });
-    }
-  }
-
-  /** Waits for the download. False if it fails, in which case the user is sent to the release page. */
-  async #awaitDownload({
-    downloadPromise,
-  }: {
-    downloadPromise?: Promise<unknown> | null;
-  }): Promise<boolean> {
-    try {
-      await downloadPromise;
-      return true;
-    } catch (error) {
-      this.#options.log.warn('update-not-fetched', { why: (error as Error).message });
-      return false;
     }
   }
 
