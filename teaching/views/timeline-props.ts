@@ -1,3 +1,4 @@
+/** The props that the views of a timeline share. */
 import type { TraceTimeline } from '../../shared/trace/timeline.ts';
 import type { NameOf } from '../i18n/index.ts';
 
