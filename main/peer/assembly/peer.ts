@@ -9,23 +9,11 @@ import type { Decisions } from '../../../shared/record/roster.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
-import type { InfoCommands } from '../group-info/info-commands.ts';
-import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { Notes } from '../notes/notes.ts';
-import type { Push } from '../push/push.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
-import type { DeviceCommands } from '../replica-host/commands/device-commands.ts';
-import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { ListCommands } from '../replica-host/commands/list-commands.ts';
-import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
-import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
-import type { TopicCommands } from '../replica-host/commands/topic-commands.ts';
 import { effectiveId, metadataFor } from '../replica-host/folder-metadata.ts';
-import type { History } from '../replica-host/history.ts';
 import { forkGroup } from '../replica-host/membership/fork.ts';
 import { checkOptions, type PeerOptions } from '../replica-host/peer-options.ts';
 import type { LeaveMode } from './shutdown.ts';
@@ -83,105 +71,91 @@ export async function openPeer(
     onEvent,
   });
   const started = await peer.shutdown.closeIfStartupFailed(await peer.startup.start());
-  return started.ok ? ok(new Peer(peer)) : started;
+  return started.ok ? ok(publicApiOf(peer)) : started;
 }
 
 function forkRejected(why: string): PeerError {
   return { code: 'BAD_COMMAND', message: `The group stays as it was: ${why}.`, fatal: false };
 }
 
-export class Peer {
-  readonly messages: MessageCommands;
-  readonly greetings: Pick<Greetings, 'whenStored'>;
-  readonly lists: ListCommands;
-  readonly topics: TopicCommands;
-  readonly info: InfoCommands;
-  readonly membership: MembershipCommands;
-  readonly devices: DeviceCommands;
-  readonly history: History;
-  readonly mailbox: Mailbox;
-  readonly push: Push;
-  readonly notes: Notes;
-  readonly direct: DirectCommands;
-  readonly files: FileSharing;
-  readonly #components: AssembledPeer;
+export type Peer = Readonly<ReturnType<typeof publicApiOf>>;
 
-  /** Use {@link openPeer}. */
-  constructor(components: AssembledPeer) {
-    this.#components = components;
-    this.messages = components.messages;
-    this.greetings = components.greetings;
-    this.lists = components.lists;
-    this.topics = components.topics;
-    this.info = components.info;
-    this.membership = components.membership;
-    this.devices = components.devices;
-    this.history = components.history;
-    this.mailbox = components.mailbox;
-    this.push = components.push;
-    this.notes = components.notes;
-    this.direct = components.direct;
-    this.files = components.files;
-  }
+function publicApiOf(parts: AssembledPeer) {
+  const greetings: Pick<Greetings, 'whenStored'> = parts.greetings;
+  return {
+    messages: parts.messages,
+    greetings,
+    lists: parts.lists,
+    topics: parts.topics,
+    info: parts.info,
+    membership: parts.membership,
+    devices: parts.devices,
+    history: parts.history,
+    mailbox: parts.mailbox,
+    push: parts.push,
+    notes: parts.notes,
+    direct: parts.direct,
+    files: parts.files,
 
-  /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
-  sendPresence(presence: Presence, to?: PeerId): void {
-    this.#components.network.sendPresence(presence, to);
-    if (presence.kind === 'has-read') this.#components.mailbox.trackReadMark();
-  }
+    /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
+    sendPresence(presence: Presence, to?: PeerId): void {
+      parts.network.sendPresence(presence, to);
+      if (presence.kind === 'has-read') parts.mailbox.trackReadMark();
+    },
 
-  /** Tests connectivity to and from the other members. It takes a few seconds. */
-  diagnose(): Promise<readonly Finding[]> {
-    return this.#components.diagnostics.test();
-  }
+    /** Tests connectivity to and from the other members. It takes a few seconds. */
+    diagnose(): Promise<readonly Finding[]> {
+      return parts.diagnostics.test();
+    },
 
-  /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
-  setTraceListener(onTrace: PeerTraceListener | null): void {
-    const { core, network, status } = this.#components;
-    const extendStatus = status.extend.bind(status);
-    core.setTracer(onTrace && new Tracer({ self: () => network.member, extendStatus, onTrace }));
-  }
+    /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
+    setTraceListener(onTrace: PeerTraceListener | null): void {
+      const { core, network, status } = parts;
+      const extendStatus = status.extend.bind(status);
+      core.setTracer(onTrace && new Tracer({ self: () => network.member, extendStatus, onTrace }));
+    },
 
-  /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
-  get unstoredCount(): number {
-    return this.#components.outbox.unstoredCount;
-  }
+    /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */
+    get unstoredCount(): number {
+      return parts.outbox.unstoredCount;
+    },
 
-  /** The roster's verdicts on the committed records from `seq` on. */
-  decisionsFrom(seq: Seq): Decisions {
-    return this.#components.group.roster?.decisionsFrom(seq) ?? NOTHING_DECIDED;
-  }
+    /** The roster's verdicts on the committed records from `seq` on. */
+    decisionsFrom(seq: Seq): Decisions {
+      return parts.group.roster?.decisionsFrom(seq) ?? NOTHING_DECIDED;
+    },
 
-  /** The measured clock offsets of the members. */
-  get clocks(): Clocks {
-    return this.#components.clocks.clocks;
-  }
+    /** The measured clock offsets of the members. */
+    get clocks(): Clocks {
+      return parts.clocks.clocks;
+    },
 
-  status(): PeerStatus {
-    return this.#components.status.current();
-  }
+    status(): PeerStatus {
+      return parts.status.current();
+    },
 
-  /**
-   * Graceful leave: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
-   * `how` is `permanent`: that also writes a departure record, which reaches the members that are online.
-   */
-  leave(how: LeaveMode = 'temporary'): Promise<void> {
-    return this.#components.shutdown.leave(how);
-  }
+    /**
+     * Graceful leave: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
+     * `how` is `permanent`: that also writes a departure record, which reaches the members that are online.
+     */
+    leave(how: LeaveMode = 'temporary'): Promise<void> {
+      return parts.shutdown.leave(how);
+    },
 
-  /**
-   * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every message that the user
-   * has submitted is either accepted or refused. Idempotent.
-   */
-  close(): Promise<void> {
-    return this.#components.shutdown.close();
-  }
+    /**
+     * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every message that the user
+     * has submitted is either accepted or refused. Idempotent.
+     */
+    close(): Promise<void> {
+      return parts.shutdown.close();
+    },
 
-  /**
-   * Terminates the storage thread as a crash would, for a process that must exit now. Accepted messages are safe.
-   * Resolves once the thread is gone, which a hanging disk can delay.
-   */
-  abandon(): Promise<void> {
-    return this.#components.shutdown.abandon();
-  }
+    /**
+     * Terminates the storage thread as a crash would, for a process that must exit now. Accepted messages are safe.
+     * Resolves once the thread is gone, which a hanging disk can delay.
+     */
+    abandon(): Promise<void> {
+      return parts.shutdown.abandon();
+    },
+  };
 }
