@@ -1,4 +1,4 @@
-/** The top layer of a peer's components; replica-host/parts.ts has those below. */
+/** The top layer of a peer's components; replica-host/parts.ts has the one below. */
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoDirectory } from '../group-info/info-directory.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';

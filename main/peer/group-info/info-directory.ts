@@ -4,15 +4,9 @@ import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import type { FileSharing } from '../files/file-sharing.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { HostParts } from '../replica-host/parts.ts';
 
-export interface InfoDirectoryDeps {
-  readonly files: Pick<FileSharing, 'hasPicture' | 'keepPictures'>;
-  readonly group: GroupState;
-  readonly members: Pick<Members, 'departed'>;
-}
+export type InfoDirectoryDeps = Pick<HostParts, 'files' | 'group' | 'members'>;
 
 export class InfoDirectory {
   readonly info: GroupInfo;

@@ -7,14 +7,9 @@ import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model
 import type { Message } from '../../../shared/protocol/types.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
-import type { Identity } from '../keys/identity.ts';
-import type { Logger } from '../logger.ts';
 import { badCommandAsync } from '../replica-host/commands/command-errors.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import { type History, uncommittedInReplica } from '../replica-host/history.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
+import { uncommittedInReplica } from '../replica-host/history.ts';
+import type { HostParts } from '../replica-host/parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
@@ -48,15 +43,10 @@ export interface NoteQuery {
   readonly secret?: Uint8Array;
 }
 
-export interface NotesDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
-  readonly detached: Pick<DetachedMessages, 'all'>;
-  readonly history: Pick<History, 'all' | 'isSigned'>;
-  readonly identity: Identity;
-  readonly lifecycle: Pick<Lifecycle, 'isClosing'>;
-  readonly log: Logger;
-  readonly outbox: Pick<Outbox, 'enqueue'>;
-}
+export type NotesDeps = Pick<
+  HostParts,
+  'core' | 'detached' | 'history' | 'identity' | 'lifecycle' | 'log' | 'outbox'
+>;
 
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
 

@@ -18,23 +18,20 @@ import {
 import { encodeRoots } from '../keys/group-id.ts';
 import {
   type EntryRange,
-  type LogStore,
   readAllEntries,
   readBatches,
   type WholeRange,
 } from '../storage/log-store.ts';
+import type { BaseParts } from './base-parts.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { DetachedMessages } from './recent/detached-messages.ts';
-import type { CoreRunner } from './runtime/core-runner.ts';
 
 /** Bytes per read for a worker, which unpacks them in a few milliseconds and can answer queries in between. */
 const PACKED_READ_BYTES = 256 * 1024;
 
-export interface HistoryDeps {
-  readonly core: CoreRunner;
+export interface HistoryDeps extends Pick<BaseParts, 'core' | 'store'> {
   readonly detached: Pick<DetachedMessages, 'all' | 'get'>;
   readonly group: GroupState;
-  readonly store: LogStore;
 }
 
 export class History {

@@ -13,12 +13,10 @@ import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import type { SentFile } from '../../files/file-index.ts';
-import type { FileSharing } from '../../files/file-sharing.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
-import type { Identity } from '../../keys/identity.ts';
-import type { Members } from '../../replica-host/membership/members.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
 import { deviceStateIn } from '../blob-state.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';
@@ -40,11 +38,9 @@ export interface BlobServiceDeps
   extends
     Pick<FileSenderDeps, 'history' | 'log' | 'outbox' | 'roster' | 'state'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
-    Pick<HistorySenderDeps, 'composer' | 'store'> {
-  readonly files: Pick<FileSharing, 'setMailer'>;
+    Pick<HistorySenderDeps, 'composer' | 'store'>,
+    Pick<HostParts, 'files' | 'identity' | 'members'> {
   readonly folder: string;
-  readonly identity: Identity;
-  readonly members: Pick<Members, 'blobs'>;
   readonly options: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */
   readonly onChange: () => void;

@@ -16,9 +16,8 @@ import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
 import { concatBytes } from '../../bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
-import type { Outbox } from '../../replica-host/commands/outbox.ts';
-import type { History } from '../../replica-host/history.ts';
 import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
@@ -27,10 +26,8 @@ import { fileKeyOf, sealPart } from './sealed-blob.ts';
 /** Other holders leave the first upload to the author for this long. Its app may be older, or reach no server. */
 const AUTHOR_MS = 30_000;
 
-export interface FileSenderDeps extends BlobContext {
+export interface FileSenderDeps extends BlobContext, Pick<HostParts, 'history' | 'outbox'> {
   readonly files: LocalFiles;
-  readonly history: Pick<History, 'isErased'>;
-  readonly outbox: Pick<Outbox, 'trySendAutomatic'>;
   readonly uploader: BlobUploader;
 }
 

@@ -17,12 +17,11 @@ import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protoc
 import { bytesOfHex, hexOf } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
-import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
 import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
@@ -31,9 +30,7 @@ import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
 
-export interface HistoryLoaderDeps extends BlobContext {
-  readonly core: CoreRunner;
-  readonly group: GroupState;
+export interface HistoryLoaderDeps extends BlobContext, Pick<HostParts, 'core' | 'group'> {
   readonly reader: Pick<MailReader, 'adopt' | 'checkpointsAmong'>;
   readonly spool: PartSpool;
 }

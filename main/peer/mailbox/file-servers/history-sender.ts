@@ -17,10 +17,9 @@ import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
-import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
-import type { LogStore } from '../../storage/log-store.ts';
 import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { hashOfPart } from './blossom-client.ts';
@@ -36,11 +35,9 @@ const PAUSE_MS = 6 * HOUR_MS;
 const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
-export interface HistorySenderDeps extends BlobContext {
+export interface HistorySenderDeps extends BlobContext, Pick<HostParts, 'core' | 'store'> {
   readonly composer: Pick<LetterComposer, 'entryRunOf' | 'snapshot'>;
-  readonly core: Pick<CoreRunner, 'isBound' | 'replica'>;
   readonly spool: PartSpool;
-  readonly store: Pick<LogStore, 'readEntries'>;
   readonly uploader: BlobUploader;
 }
 

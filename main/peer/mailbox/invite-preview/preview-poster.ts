@@ -9,16 +9,15 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { hexOf } from '../../bytes.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
-import { hmac, type Identity } from '../../keys/identity.ts';
+import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import { uncommittedInReplica } from '../../replica-host/history.ts';
-import type { DetachedMessages } from '../../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
 import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */
@@ -28,11 +27,9 @@ const REPOST_MS = 2 * DAY_MS;
 /** After this long, the next `wake` also checks the pinned messages for edits, and retries a failed post. */
 const CHECK_MS = 60_000;
 
-export interface InvitePreviewPosterDeps extends HighlightDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
-  readonly detached: Pick<DetachedMessages, 'all'>;
+export interface InvitePreviewPosterDeps
+  extends HighlightDeps, Pick<HostParts, 'core' | 'detached' | 'identity'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
-  readonly identity: Identity;
   readonly relays: Pick<Relays, 'post'>;
   readonly roster: Pick<MailRoster, 'relays'>;
   readonly state: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;

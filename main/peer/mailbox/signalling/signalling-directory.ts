@@ -3,11 +3,9 @@ import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
-import type { Members } from '../../replica-host/membership/members.ts';
-import type { StatusReporter } from '../../replica-host/runtime/status-reporter.ts';
 import { type Rendezvous, rendezvousOf } from '../join-request.ts';
 import type { MailRoster } from '../mail-roster.ts';
+import type { HostParts } from '../../replica-host/parts.ts';
 import { memberTagOf } from './signals.ts';
 
 /** Only this many invites are watched: the newest ones. */
@@ -31,12 +29,9 @@ export interface SignallingDirectory {
   readonly turn: () => { readonly place: number; readonly of: number };
 }
 
-export interface DirectoryDeps {
-  readonly group: GroupState;
+export interface DirectoryDeps extends Pick<HostParts, 'group' | 'members' | 'status'> {
   readonly invite: ParsedInviteLink | null;
-  readonly members: Members;
   readonly roster: MailRoster;
-  readonly status: Pick<StatusReporter, 'current'>;
 }
 
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {

@@ -6,25 +6,17 @@ import { RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Refusal } from '../../network/connections.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
-import type { Lifecycle } from '../runtime/lifecycle.ts';
-import type { PeerNetwork } from '../runtime/network.ts';
 import { fatalError } from '../runtime/refusals.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { GroupParts } from '../group-parts.ts';
 import { WAIT } from './admission-refusals.ts';
-import type { GroupState } from './group-state.ts';
 import type { Learners } from './learners.ts';
-import type { Members } from './members.ts';
 import { decodeRemovalEvidence, type RemovalEvidence } from './removal-evidence.ts';
 
-export interface AccessEnforcerDeps {
-  readonly core: CoreRunner;
-  readonly group: GroupState;
+export interface AccessEnforcerDeps extends Pick<
+  GroupParts,
+  'core' | 'group' | 'lifecycle' | 'members' | 'network' | 'status'
+> {
   readonly learners: Learners;
-  readonly lifecycle: Lifecycle;
-  readonly members: Members;
-  readonly network: Pick<PeerNetwork, 'connections'>;
-  readonly status: Pick<StatusReporter, 'invalidate'>;
 }
 
 /**

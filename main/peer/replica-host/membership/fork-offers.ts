@@ -2,16 +2,10 @@
 import { type ForkOffer, reactionToFork } from '../../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
-import type { Lifecycle } from '../runtime/lifecycle.ts';
-import type { StatusReporter } from '../runtime/status-reporter.ts';
+import type { GroupParts } from '../group-parts.ts';
 import { forkIn } from './fork.ts';
-import type { GroupState } from './group-state.ts';
 
-export interface ForkOffersDeps {
-  readonly group: GroupState;
-  readonly lifecycle: Lifecycle;
-  readonly status: StatusReporter;
-}
+export type ForkOffersDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
 
 export class ForkOffers {
   readonly #deps: ForkOffersDeps;

@@ -19,10 +19,9 @@ import {
   groupOf,
   isChatRoots,
 } from '../../keys/group-id.ts';
-import { type Identity, verifySignature } from '../../keys/identity.ts';
+import { verifySignature } from '../../keys/identity.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
-import type { Logger } from '../../logger.ts';
 import {
   type Credentials,
   decodeCredentials,
@@ -30,26 +29,20 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { RecordVerifier } from '../../record/verification.ts';
-import type { LogStore } from '../../storage/log-store.ts';
-import type { Outbox } from '../commands/outbox.ts';
-import type { MetadataStore } from '../folder-metadata.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { BaseParts } from '../base-parts.ts';
 import { NO_BROWSERS } from './admission-refusals.ts';
 import { AdmissionControl, type ReadonlyRoster } from './admission-control.ts';
 import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 import { TurnedAwayLog } from './turned-away-log.ts';
 
-export interface GroupStateDeps {
-  readonly core: CoreRunner;
-  readonly identity: Identity;
+export interface GroupStateDeps extends Pick<
+  BaseParts,
+  'core' | 'identity' | 'log' | 'metadata' | 'outbox' | 'store'
+> {
   /** Used until the group is known. */
   readonly invite: InviteCredentials;
   readonly inviteStore: InviteStore;
-  readonly log: Logger;
-  readonly metadata: MetadataStore;
-  readonly outbox: Outbox;
-  readonly store: LogStore;
   readonly onTurnedAway: () => void;
 }
 

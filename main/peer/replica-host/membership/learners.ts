@@ -2,20 +2,14 @@
 import type { Learner } from '../../../../shared/protocol/ready.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { LEARNER } from '../../../../shared/record/record-types.ts';
-import type { Outbox } from '../commands/outbox.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
-import type { PeerNetwork } from '../runtime/network.ts';
-import type { GroupState } from './group-state.ts';
-import type { Members } from './members.ts';
+import type { GroupParts } from '../group-parts.ts';
 
-export interface LearnersDeps {
-  readonly core: CoreRunner;
-  readonly group: GroupState;
+export interface LearnersDeps extends Pick<
+  GroupParts,
+  'core' | 'group' | 'members' | 'network' | 'outbox'
+> {
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
-  readonly members: Pick<Members, 'connected' | 'hasAnnouncedLearner'>;
-  readonly network: Pick<PeerNetwork, 'connections' | 'member'>;
-  readonly outbox: Outbox;
 }
 
 export class Learners {

@@ -9,10 +9,8 @@ import { erase } from '../../../../shared/record/erasure.ts';
 import { deletedIdIn, isControlRecord } from '../../../../shared/record/record.ts';
 import { wallNow } from '../../clock.ts';
 import { sha256 } from '../../keys/identity.ts';
-import type { Logger } from '../../logger.ts';
-import type { LogStore } from '../../storage/log-store.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
+import type { BaseParts } from '../base-parts.ts';
 import { DetachedFile } from './detached-file.ts';
 
 /** Beyond this many messages, or bytes of them, the oldest are evicted. Control records don't count. */
@@ -21,12 +19,9 @@ const BYTES_MAX = 32 * 1024 * 1024;
 /** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
 const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface DetachedMessagesDeps {
-  readonly core: Pick<CoreRunner, 'input' | 'replica' | 'schedule'>;
+export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'log' | 'store'> {
   readonly folder: string;
   readonly group: Pick<GroupState, 'roster' | 'self'>;
-  readonly log: Logger;
-  readonly store: Pick<LogStore, 'erase' | 'findIds'>;
   /** Applies a new detached message like a pending one. */
   readonly onAdded: (message: Message) => void;
 }

@@ -10,10 +10,7 @@ import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
 import { FRAME_BYTES_MAX } from '../../network/limits.ts';
-import type { GroupState } from '../membership/group-state.ts';
-import type { CoreRunner } from '../runtime/core-runner.ts';
-import type { PeerNetwork } from '../runtime/network.ts';
-import type { DetachedMessages } from './detached-messages.ts';
+import type { GroupParts } from '../group-parts.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
 import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 
@@ -29,11 +26,10 @@ const ANSWERS = { rate: 0.5, capacity: 2 };
 const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
 const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
-export interface RecentExchangeDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
-  readonly detached: Pick<DetachedMessages, 'addUnlessLogged'>;
-  readonly group: Pick<GroupState, 'isSigned' | 'roster' | 'signatures'>;
-  readonly network: Pick<PeerNetwork, 'connections'>;
+export interface RecentExchangeDeps extends Pick<
+  GroupParts,
+  'core' | 'detached' | 'group' | 'network'
+> {
   readonly source: Pick<RecentSource, 'select'>;
 }
 

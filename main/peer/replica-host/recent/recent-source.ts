@@ -5,8 +5,7 @@ import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { contextSlotOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { isControlRecord } from '../../../../shared/record/record.ts';
-import type { LogStore } from '../../storage/log-store.ts';
-import type { GroupState } from '../membership/group-state.ts';
+import type { GroupParts } from '../group-parts.ts';
 
 /**
  * The most entries in one answer, and the most bytes of them. The answer has the newest entries of the log, so it includes all
@@ -18,10 +17,7 @@ const ENTRY_BYTES_MAX = 512 * 1024;
 const CONTEXT_BYTES_MAX = 1_536 * 1024;
 export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 
-export interface RecentSourceDeps {
-  readonly group: Pick<GroupState, 'roster'>;
-  readonly store: Pick<LogStore, 'readEntries'>;
-}
+export type RecentSourceDeps = Pick<GroupParts, 'group' | 'store'>;
 
 export class RecentSource {
   readonly #deps: RecentSourceDeps;

@@ -2,21 +2,13 @@
 import { isInviteUsable, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
-import type { GroupState } from '../membership/group-state.ts';
+import type { GroupParts } from '../group-parts.ts';
 import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
-import type { Lifecycle } from './lifecycle.ts';
-import type { PeerNetwork } from './network.ts';
-import type { StatusReporter } from './status-reporter.ts';
 
 /** How often joining peers are checked for having become voters. There may be many. */
 const RECOUNT_MS = 5_000;
 
-export interface ClockMonitorDeps {
-  readonly group: GroupState;
-  readonly lifecycle: Lifecycle;
-  readonly network: PeerNetwork;
-  readonly status: StatusReporter;
-}
+export type ClockMonitorDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'status'>;
 
 export class ClockMonitor {
   readonly #deps: ClockMonitorDeps;

@@ -20,8 +20,7 @@ import {
   isOwnAddress,
   parseAddressList,
 } from '../../addresses.ts';
-import type { PeerNetwork } from './network.ts';
-import type { StatusReporter } from './status-reporter.ts';
+import type { GroupParts } from '../group-parts.ts';
 
 /** The most members that one run probes; each address takes a few seconds. */
 const PROBED_MAX = 12;
@@ -48,10 +47,8 @@ const BY_SIGNIFICANCE: readonly AddressProbeResult[] = [
   'for-itself',
 ];
 
-export interface DiagnosticsDeps {
-  readonly network: PeerNetwork;
+export interface DiagnosticsDeps extends Pick<GroupParts, 'network' | 'status'> {
   readonly seeds: readonly string[];
-  readonly status: StatusReporter;
 }
 
 /** A member or seed without a connection. */

@@ -7,7 +7,6 @@ import type { Presence } from '../../../../shared/protocol/presence.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import type { Identity } from '../../keys/identity.ts';
 import { missingAddonError } from '../../missing-addon.ts';
 import { ConnectionManager } from '../../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionsOptions } from '../../network/connections.ts';
@@ -15,12 +14,10 @@ import type { Listening, Transport } from '../../network/transport.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../../network/webrtc/signalling.ts';
 import { withWebRtc } from '../../network/webrtc/webrtc-transport.ts';
-import type { MetadataStore } from '../folder-metadata.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import { type CheckedOptions, DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import { DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import type { BaseParts } from '../base-parts.ts';
 import { CatchUpGate } from './catch-up-gate.ts';
-import type { CoreRunner } from './core-runner.ts';
-import type { Lifecycle } from './lifecycle.ts';
 import { unreachableError } from './unreachable.ts';
 
 /** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */
@@ -33,17 +30,12 @@ export type NetworkEvents = Omit<
   readonly changed: () => void;
 };
 
-export interface PeerNetworkDeps {
-  readonly checked: CheckedOptions;
-  readonly core: CoreRunner;
+export interface PeerNetworkDeps extends Pick<
+  BaseParts,
+  'checked' | 'core' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options'
+> {
   readonly group: GroupState;
   readonly holdCatchUp: PeerOptions['holdCatchUp'];
-  readonly identity: Identity;
-  readonly lifecycle: Lifecycle;
-  readonly metadata: MetadataStore;
-  /** Distinguishes this process from others with the same identity. */
-  readonly nonce: number;
-  readonly options: PeerOptions;
   /** The host on which the data folder's peer listened last. */
   readonly previousHost: string | null;
   readonly events: () => NetworkEvents;

@@ -8,12 +8,8 @@ import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
 import { isBrowserBanRefusal } from '../membership/admission-refusals.ts';
-import type { GroupState } from '../membership/group-state.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';
-import type { CheckedOptions } from '../peer-options.ts';
-import type { CoreRunner } from './core-runner.ts';
-import type { Lifecycle } from './lifecycle.ts';
-import type { StatusReporter } from './status-reporter.ts';
+import type { GroupParts } from '../group-parts.ts';
 
 /** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;
@@ -146,13 +142,11 @@ export function fatalError(code: FatalCode, detail: string | null = null): PeerE
   return { code, message: message ?? code, fatal: true };
 }
 
-export interface RefusalsDeps {
-  readonly checked: CheckedOptions;
-  readonly core: CoreRunner;
-  readonly group: GroupState;
+export interface RefusalsDeps extends Pick<
+  GroupParts,
+  'checked' | 'core' | 'group' | 'lifecycle' | 'status'
+> {
   readonly invite: InviteCredentials;
-  readonly lifecycle: Lifecycle;
-  readonly status: StatusReporter;
 }
 
 export class Refusals {

@@ -4,15 +4,12 @@ import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
-import type { CoreRunner } from './core-runner.ts';
-import type { Lifecycle } from './lifecycle.ts';
+import type { BaseParts } from '../base-parts.ts';
 import type { PeerNetwork } from './network.ts';
 import { disconnectedStatus, joiningStatus } from './status.ts';
 
-export interface StatusReporterDeps {
-  readonly core: CoreRunner;
+export interface StatusReporterDeps extends Pick<BaseParts, 'core' | 'lifecycle'> {
   readonly group: GroupState;
-  readonly lifecycle: Lifecycle;
   readonly members: Members;
   readonly network: PeerNetwork;
   readonly mailbox: () => MailboxStatus | null;

@@ -1,0 +1,18 @@
+/** The layer of a peer's components above base-parts.ts. */
+import type { BaseParts } from './base-parts.ts';
+import type { History } from './history.ts';
+import type { GroupState } from './membership/group-state.ts';
+import type { Members } from './membership/members.ts';
+import type { DetachedMessages } from './recent/detached-messages.ts';
+import type { PeerNetwork } from './runtime/network.ts';
+import type { StatusReporter } from './runtime/status-reporter.ts';
+
+/** Adds the group with its log, its connections and its members. */
+export interface GroupParts extends BaseParts {
+  readonly detached: DetachedMessages;
+  readonly group: GroupState;
+  readonly history: History;
+  readonly members: Members;
+  readonly network: PeerNetwork;
+  readonly status: StatusReporter;
+}
