@@ -75,49 +75,7 @@ import {
   decodeKey,
   type MadeInvite,
 } from './membership.ts';
-import {
-  ADMIN_CLOSING,
-  ADMIN_GROUP_INFO,
-  ADMIN_MOVE,
-  ADMISSION,
-  APPOINTMENT,
-  BLOB_POINTER,
-  BROWSER_POLICY,
-  CHECKPOINT,
-  CLOSING,
-  DELETION,
-  DEPARTURE,
-  EDIT,
-  FEATURES,
-  FILE,
-  FILE_SERVERS,
-  TOPIC_ASSIGNMENT,
-  GROUP_INFO,
-  GROUP_NAME,
-  HIDING,
-  INVITE,
-  LEARNER,
-  LINK_PREVIEW,
-  LIST,
-  MAILBOX,
-  MAILBOX_KEY,
-  MEMBER_NAME,
-  MEMBER_PICTURE,
-  MOVE,
-  OPTION,
-  DEVICE_ADMISSION,
-  DEVICE_DELETION,
-  DEVICE_INVITE,
-  PICK,
-  REACTION,
-  REDUCED_PICTURE,
-  REFERRING_TEXT,
-  REMOVAL,
-  RETIREMENT,
-  REVOCATION,
-  TEXT,
-  TOPIC,
-} from './record-types.ts';
+import * as types from './record-types.ts';
 import { decodeRecord, isAmendment, isControlRecord, isErased, recordTypeOf } from './record.ts';
 import {
   decodeTopicAssignment,
@@ -248,48 +206,48 @@ function decodePayload(bytes: Uint8Array): Payload {
   if (isErased(bytes)) return { kind: 'erased' };
   const { content, type } = record;
   switch (type) {
-    case TEXT: {
+    case types.TEXT: {
       const text = decodeUtf8(content);
       return text === null ? UNKNOWN : { kind: 'text', text };
     }
-    case REFERRING_TEXT:
+    case types.REFERRING_TEXT:
       return as('text', decodeText(content));
-    case FILE:
+    case types.FILE:
       return as('text', decodeFile(content));
-    case LIST:
+    case types.LIST:
       return as('text', decodeList(content));
-    case EDIT:
+    case types.EDIT:
       return as('edit', decodeEdit(content));
-    case REACTION:
+    case types.REACTION:
       return as('reaction', decodeReaction(content));
-    case LINK_PREVIEW:
+    case types.LINK_PREVIEW:
       return as('link-preview', decodeLinkPreview(content));
-    case REDUCED_PICTURE:
+    case types.REDUCED_PICTURE:
       return as('reduced-picture', decodeReducedPicture(content));
-    case DELETION:
-    case DEVICE_DELETION: {
+    case types.DELETION:
+    case types.DEVICE_DELETION: {
       const message = deletionTargetOf(bytes);
       return message === null ? UNKNOWN : { kind: 'deletion', message };
     }
-    case HIDING:
+    case types.HIDING:
       return as('hiding', decodeHiding(content));
-    case PICK:
+    case types.PICK:
       return as('pick', decodePick(content));
-    case OPTION:
+    case types.OPTION:
       return as('option', decodeOption(content));
-    case CLOSING:
-    case ADMIN_CLOSING: {
+    case types.CLOSING:
+    case types.ADMIN_CLOSING: {
       const closing = decodeClosing(content);
-      return as('closing', closing && { ...closing, asAdmin: type === ADMIN_CLOSING });
+      return as('closing', closing && { ...closing, asAdmin: type === types.ADMIN_CLOSING });
     }
-    case TOPIC_ASSIGNMENT:
+    case types.TOPIC_ASSIGNMENT:
       return as('topic-assignment', decodeTopicAssignment(content));
-    case MOVE:
-    case ADMIN_MOVE: {
+    case types.MOVE:
+    case types.ADMIN_MOVE: {
       const move = decodeMove(content);
-      return as('move', move && { ...move, asAdmin: type === ADMIN_MOVE });
+      return as('move', move && { ...move, asAdmin: type === types.ADMIN_MOVE });
     }
-    case TOPIC:
+    case types.TOPIC:
       return as('topic', decodeTopicAction(content));
     default:
       return decodeGroupRecord(type, content);
@@ -300,59 +258,61 @@ function decodePayload(bytes: Uint8Array): Payload {
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   // Older apps know only INVITE and ADMISSION, so a record of those types must never link a device.
   const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
-    (device !== undefined) === (type === DEVICE_INVITE || type === DEVICE_ADMISSION);
+    (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION);
   switch (type) {
-    case INVITE:
-    case DEVICE_INVITE: {
+    case types.INVITE:
+    case types.DEVICE_INVITE: {
       const invite = decodeInvite(content);
       return as('invite', invite && fits(invite) ? invite : null);
     }
-    case ADMISSION:
-    case DEVICE_ADMISSION: {
+    case types.ADMISSION:
+    case types.DEVICE_ADMISSION: {
       const admission = decodeAdmission(content);
       return as('admission', admission && fits(admission.invite) ? admission : null);
     }
-    case REVOCATION: {
+    case types.REVOCATION: {
       const invite = decodeKey(content);
       return invite === null ? UNKNOWN : { kind: 'revocation', invite };
     }
-    case REMOVAL:
-    case RETIREMENT: {
+    case types.REMOVAL:
+    case types.RETIREMENT: {
       const who = decodeKey(content);
-      return who === null ? UNKNOWN : { kind: type === REMOVAL ? 'removal' : 'retirement', who };
+      return who === null
+        ? UNKNOWN
+        : { kind: type === types.REMOVAL ? 'removal' : 'retirement', who };
     }
-    case APPOINTMENT:
+    case types.APPOINTMENT:
       return as('appointment', decodeAppointment(content));
-    case GROUP_NAME:
-    case MEMBER_NAME: {
+    case types.GROUP_NAME:
+    case types.MEMBER_NAME: {
       const name = nameIn(content);
       if (name === null) return UNKNOWN;
-      return { kind: type === GROUP_NAME ? 'group-name' : 'member-name', name };
+      return { kind: type === types.GROUP_NAME ? 'group-name' : 'member-name', name };
     }
-    case DEPARTURE:
+    case types.DEPARTURE:
       return content.length === 0 ? { kind: 'departure' } : UNKNOWN;
-    case GROUP_INFO:
-    case ADMIN_GROUP_INFO: {
+    case types.GROUP_INFO:
+    case types.ADMIN_GROUP_INFO: {
       const change = decodeInfoChange(content);
-      return as('group-info', change && { asAdmin: type === ADMIN_GROUP_INFO, change });
+      return as('group-info', change && { asAdmin: type === types.ADMIN_GROUP_INFO, change });
     }
-    case MEMBER_PICTURE:
+    case types.MEMBER_PICTURE:
       return as('member-picture', decodePicture(content));
-    case FEATURES:
+    case types.FEATURES:
       return as('features', decodeFeatures(content));
-    case MAILBOX:
+    case types.MAILBOX:
       return as('mailbox', decodeRelayChoice(content));
-    case FILE_SERVERS:
+    case types.FILE_SERVERS:
       return as('file-servers', decodeFileServerChoice(content));
-    case BLOB_POINTER:
+    case types.BLOB_POINTER:
       return as('blob-pointer', decodeBlobPointer(content));
-    case MAILBOX_KEY:
+    case types.MAILBOX_KEY:
       return as('mailbox-key', decodeMailKeys(content));
-    case LEARNER:
+    case types.LEARNER:
       return as('learner', decodeLearner(content));
-    case BROWSER_POLICY:
+    case types.BROWSER_POLICY:
       return as('browsers', decodeBrowserPolicy(content));
-    case CHECKPOINT:
+    case types.CHECKPOINT:
       return as('checkpoint', decodeCheckpointRecord(content));
     default:
       return UNKNOWN;
@@ -361,7 +321,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
 
 /** The topic that a topic assignment assigns to its author's next record; null for other record types. */
 export function assignedTopicIn(body: Uint8Array): TopicId | null {
-  const payload = recordTypeOf(body) === TOPIC_ASSIGNMENT ? payloadOf(body) : null;
+  const payload = recordTypeOf(body) === types.TOPIC_ASSIGNMENT ? payloadOf(body) : null;
   return payload?.kind === 'topic-assignment' ? payload.topic : null;
 }
 

@@ -5,37 +5,8 @@
 import { must } from '../../../../shared/assert.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
-import {
-  type Handlers,
-  type HandlersInGroup,
-  checkArgs,
-  COMPOSER_REQUESTS,
-  DEVICE_REQUESTS,
-  DIRECT_REQUESTS,
-  FILE_REQUESTS,
-  GROUP_INFO_REQUESTS,
-  GROUP_REQUESTS,
-  INVITE_REQUESTS,
-  LIST_REQUESTS,
-  LISTING_REQUESTS,
-  MAILBOX_REQUESTS,
-  OVERVIEW_STATE_REQUESTS,
-  MEMBERSHIP_REQUESTS,
-  MESSAGE_REQUESTS,
-  NEARBY_REQUESTS,
-  QUERY_REQUESTS,
-  REACHABILITY_REQUESTS,
-  READ_STATE_REQUESTS,
-  RECOVERY_REQUESTS,
-  type RequestName,
-  REQUESTS,
-  SAFETY_NUMBER_REQUESTS,
-  START_SCREEN_REQUESTS,
-  SYSTEM_REQUESTS,
-  TOPIC_REQUESTS,
-  TURNED_AWAY_REQUESTS,
-  WINDOW_REQUESTS,
-} from '../../../../shared/ipc/requests.ts';
+import * as ipc from '../../../../shared/ipc/requests.ts';
+import type { Handlers, HandlersInGroup, RequestName } from '../../../../shared/ipc/requests.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -49,7 +20,7 @@ export interface RequestHandlers {
   readonly groups: Pick<GroupManager, 'get'>;
   readonly windowSession: WindowSession;
   readonly user: UserState;
-  readonly system: Handlers<typeof SYSTEM_REQUESTS>;
+  readonly system: Handlers<typeof ipc.SYSTEM_REQUESTS>;
 }
 
 type Answerer<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
@@ -61,30 +32,30 @@ interface Route<Table = object> {
 
 /** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
 const ROUTES: readonly Route[] = [
-  inApp(WINDOW_REQUESTS, (handlers) => handlers.windowSession),
-  inApp(START_SCREEN_REQUESTS, (handlers) => handlers.windowSession.startScreen),
-  inApp(NEARBY_REQUESTS, (handlers) => handlers.windowSession.nearby),
-  inApp(COMPOSER_REQUESTS, (handlers) => handlers.windowSession.composer),
-  inApp(DEVICE_REQUESTS, (handlers) => handlers.user.devices),
-  inApp(DIRECT_REQUESTS, (handlers) => handlers.user.direct),
-  inApp(RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
-  inApp(LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
-  inApp(SYSTEM_REQUESTS, (handlers) => handlers.system),
-  inGroup(GROUP_REQUESTS, (group) => group),
-  inGroup(REACHABILITY_REQUESTS, (group) => group.reachability),
-  inGroup(TURNED_AWAY_REQUESTS, (group) => group.turnedAway),
-  inGroup(READ_STATE_REQUESTS, (group) => group.readState),
-  inGroup(OVERVIEW_STATE_REQUESTS, (group) => group.overview),
-  inGroup(MAILBOX_REQUESTS, (group) => group.mailbox),
-  inOpenGroup(INVITE_REQUESTS, (open) => open.invites),
-  inOpenGroup(SAFETY_NUMBER_REQUESTS, (open) => open.verification),
-  inOpenGroup(QUERY_REQUESTS, (open) => open.queries),
-  inOpenGroup(FILE_REQUESTS, (open) => open.files),
-  inPeer(MESSAGE_REQUESTS, (peer) => peer.messages),
-  inPeer(LIST_REQUESTS, (peer) => peer.lists),
-  inPeer(TOPIC_REQUESTS, (peer) => peer.topics),
-  inPeer(GROUP_INFO_REQUESTS, (peer) => peer.info),
-  inPeer(MEMBERSHIP_REQUESTS, (peer) => peer.membership),
+  inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.windowSession),
+  inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.windowSession.startScreen),
+  inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.windowSession.nearby),
+  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.windowSession.composer),
+  inApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices),
+  inApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
+  inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
+  inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
+  inApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
+  inGroup(ipc.GROUP_REQUESTS, (group) => group),
+  inGroup(ipc.REACHABILITY_REQUESTS, (group) => group.reachability),
+  inGroup(ipc.TURNED_AWAY_REQUESTS, (group) => group.turnedAway),
+  inGroup(ipc.READ_STATE_REQUESTS, (group) => group.readState),
+  inGroup(ipc.OVERVIEW_STATE_REQUESTS, (group) => group.overview),
+  inGroup(ipc.MAILBOX_REQUESTS, (group) => group.mailbox),
+  inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
+  inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
+  inOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
+  inOpenGroup(ipc.FILE_REQUESTS, (open) => open.files),
+  inPeer(ipc.MESSAGE_REQUESTS, (peer) => peer.messages),
+  inPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),
+  inPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
+  inPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
+  inPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
 ];
 
 /** Rejects with a text for the user if the arguments are invalid or the handler throws. */
@@ -93,7 +64,7 @@ export async function answerRequest(
   handlers: RequestHandlers,
   log: Logger,
 ): Promise<unknown> {
-  const checked = checkArgs(name, args);
+  const checked = ipc.checkArgs(name, args);
   if (!checked.ok) {
     log.error('request-refused', { name, reason: checked.error });
     throw new Error(t.errors.internal);
@@ -112,7 +83,7 @@ function call(handler: object, name: RequestName, args: object): unknown {
   return (handler as Record<RequestName, (args: object) => unknown>)[name](args);
 }
 
-function inApp<Table extends Partial<typeof REQUESTS>>(
+function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
   table: Table,
   handlerOf: (handlers: RequestHandlers) => NoInfer<Handlers<Table>>,
 ): Route<Table> {
@@ -141,13 +112,13 @@ function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
     const group = groups.get(ref);
     return group === null
-      ? REQUESTS[name].fallback(t.errors.notInGroup)
+      ? ipc.REQUESTS[name].fallback(t.errors.notInGroup)
       : answer(group, name, others);
   };
 }
 
 function withOpenGroup(answer: Answerer<OpenGroup>): Answerer<RequestHandlers> {
   return withGroup(({ open }, name, args) =>
-    open === null ? REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
+    open === null ? ipc.REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
   );
 }
