@@ -218,7 +218,6 @@ export class GroupOpener {
     // `#start` notices the cancellation and closes the peer.
     if (peer === null) return withTimeout(started, LEAVE_MAX_MS);
     if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
-    const begun = performance.now();
     this.#listener.onLeaving(peer);
     await withTimeout(
       Promise.all([
@@ -228,7 +227,6 @@ export class GroupOpener {
       ]),
       LEAVE_MAX_MS,
     );
-    this.#options.log.info('group-left', { ms: Math.round(performance.now() - begun) });
   }
 
   #trackShutdown(work: Promise<void>): Promise<unknown> {
