@@ -13,7 +13,7 @@ import {
 } from '../../../../shared/protocol/membership/known-peers.ts';
 import { createForkEntry } from '../../../../shared/protocol/membership/membership.ts';
 import type { DurableState, WriteOp } from '../../../../shared/protocol/ready.ts';
-import { bytesEqual, type Entry, messageOf } from '../../../../shared/protocol/types.ts';
+import { bytesEqual, messageOf } from '../../../../shared/protocol/types.ts';
 import { recordId } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import {
@@ -56,9 +56,9 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   const next =
     how.kind === 'create'
       ? forkAt(currentGroup, durable, metadata.privateKey)
-      : followedFork(currentGroup, how.roots);
-  if (!next.ok) return next;
-  const { fork } = next.value.roots;
+      : forkIn(currentGroup, how.roots);
+  if (next === null) return err('that is no group with the same history');
+  const { fork } = next.roots;
   if (fork === null) return err('that group has not gone on');
   const keep = Math.min(durable.commitIndex, fork.from - 1, (roots.fork?.from ?? Infinity) - 1);
   const hash = await hashAt(store, durable, keep);
@@ -71,31 +71,33 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   if (how.kind === 'create' && isIdTaken) {
     return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
   }
-  const first =
-    how.kind === 'create' && hash !== null
-      ? [
-          firstVoterSet(
-            { id: metadata.selfId, key: self, name: metadata.name, address: '' },
-            fork.from,
-            durable,
-            hash,
-          ),
-        ]
-      : [];
+  const firstVoterSet: WriteOp[] = [];
+  if (how.kind === 'create' && hash !== null) {
+    const member = { id: metadata.selfId, key: self, name: metadata.name, address: '' };
+    const entry = createForkEntry(member, {
+      id: recordId(wallNow(), secureRandomBytes(32)),
+      sentAt: wallNow(),
+      chainHash,
+      groupHash: hash,
+      seq: fork.from,
+      number: durable.promised.number + 1,
+    });
+    firstVoterSet.push(
+      { kind: 'promise', epoch: entry.epoch },
+      { kind: 'append', entries: [entry] },
+      { kind: 'mark', seq: entry.seq },
+    );
+  }
   const lists = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
   const later = await readAllEntries(store, { from: keep + 1, to: Infinity });
   const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
   const ops: readonly WriteOp[] = [
     { kind: 'add-pending', messages, at: 'front' },
     { kind: 'cut', after: keep },
-    ...first.flatMap((entry): WriteOp[] => [
-      { kind: 'promise', epoch: entry.epoch },
-      { kind: 'append', entries: [entry] },
-      { kind: 'mark', seq: entry.seq },
-    ]),
+    ...firstVoterSet,
     ...knownPeersInFork(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
   ];
-  await store.saveFork({ ...group, roots: encodeRoots(next.value.roots) }, keep, ops);
+  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
   if (how.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
@@ -106,19 +108,14 @@ function forkAt(
   currentGroup: Group,
   { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
-): Result<Group, string> {
+): Group {
   const maker = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
   const { roots } = currentGroup;
   const former = [...(roots.fork?.former ?? []), formerIdOf(currentGroup)];
   const fork = { from: mark + 1, hash, former, by: maker.publicKey };
   const signature = maker.sign(forkSignedBytes(fork));
-  return ok(groupOf({ ...roots, fork: { ...fork, signature } }));
-}
-
-function followedFork(currentGroup: Group, encodedRoots: Uint8Array): Result<Group, string> {
-  const next = forkIn(currentGroup, encodedRoots);
-  return next === null ? err('that is no group with the same history') : ok(next);
+  return groupOf({ ...roots, fork: { ...fork, signature } });
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
@@ -131,23 +128,6 @@ export function forkIn(currentGroup: Group, encodedRoots: Uint8Array): Group | n
   const isSame =
     bytesEqual(next.origin, currentGroup.origin) && !bytesEqual(next.id, currentGroup.id);
   return isSame && verifySignature(fork.by, forkSignedBytes(fork), fork.signature) ? next : null;
-}
-
-function firstVoterSet(
-  self: Parameters<typeof createForkEntry>[0],
-  seq: Seq,
-  { promised }: DurableState,
-  before: Uint8Array,
-): Entry {
-  const [id, sentAt] = [recordId(wallNow(), secureRandomBytes(32)), wallNow()];
-  return createForkEntry(self, {
-    id,
-    sentAt,
-    chainHash,
-    groupHash: before,
-    seq,
-    number: promised.number + 1,
-  });
 }
 
 async function hashAt(
