@@ -47,21 +47,17 @@ export interface LogChunk {
 /** Identifies an open view; never reused. */
 type ViewNumber = number;
 
-export type ViewRequest =
-  | ({ readonly kind: 'open'; readonly view: ViewNumber } & ViewSource)
+export type ViewRequest = { readonly view: ViewNumber } & (
+  | ({ readonly kind: 'open' } & ViewSource)
   /** The commit index. */
-  | { readonly kind: 'commit-to'; readonly view: ViewNumber; readonly upTo: Seq }
+  | { readonly kind: 'commit-to'; readonly upTo: Seq }
   /** Signed deletions that are not final yet. */
-  | { readonly kind: 'erase'; readonly view: ViewNumber; readonly deletions: readonly Deletion[] }
+  | { readonly kind: 'erase'; readonly deletions: readonly Deletion[] }
   /** The chunk of the log that the view server has requested. */
-  | ({ readonly kind: 'part'; readonly view: ViewNumber } & LogChunk)
-  | {
-      readonly kind: 'ask';
-      readonly view: ViewNumber;
-      readonly token: number;
-      readonly question: ViewQuery;
-    }
-  | { readonly kind: 'close'; readonly view: ViewNumber; readonly token: number };
+  | ({ readonly kind: 'part' } & LogChunk)
+  | { readonly kind: 'ask'; readonly token: number; readonly question: ViewQuery }
+  | { readonly kind: 'close'; readonly token: number }
+);
 
 export type ViewReply =
   /** Requests final entries from this seq on. */
