@@ -58,23 +58,13 @@ export function encodeFileFrame(frame: FileFrame): Uint8Array {
 /** Null if malformed. A PART's bytes are a view into `bytes`, to avoid thousands of copies per file. */
 export function decodeFileFrame(bytes: Uint8Array): FileFrame | null {
   const r = new ByteReader(bytes);
-  const [kind, digest] = [KINDS[r.u8()] ?? '', r.key()];
-  const frame = kind === 'part' ? readPart(r, digest, bytes) : readRest(r, kind, digest);
-  if (kind !== 'part') r.end();
+  const frame = readFrame(r, bytes);
+  if (frame?.kind !== 'part') r.end();
   return r.error === null ? frame : null;
 }
 
-function readPart(r: ByteReader, digest: string, frame: Uint8Array): FileFrame {
-  const [piece, from] = [r.u32(), r.u32()];
-  if (r.remaining > PART_BYTES_MAX) r.fail('the part is too large');
-  return { kind: 'part', digest, piece, from, bytes: frame.subarray(frame.length - r.remaining) };
-}
-
-function readRest(
-  r: ByteReader,
-  kind: Exclude<(typeof KINDS)[number], 'part'>,
-  digest: string,
-): FileFrame | null {
+function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
+  const [kind, digest] = [KINDS[r.u8()] ?? '', r.key()];
   switch (kind) {
     case '':
       return null;
@@ -89,6 +79,11 @@ function readRest(
         r.fail('the part is too large');
       if (length === 0) r.fail('the requested range is empty');
       return { kind, digest, piece, from, length };
+    }
+    case 'part': {
+      const [piece, from] = [r.u32(), r.u32()];
+      if (r.remaining > PART_BYTES_MAX) r.fail('the part is too large');
+      return { kind, digest, piece, from, bytes: bytes.subarray(bytes.length - r.remaining) };
     }
   }
 }
