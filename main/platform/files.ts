@@ -1,18 +1,5 @@
 /** `Files` on node:fs. */
-import {
-  chmod,
-  mkdir,
-  open,
-  readdir,
-  readFile,
-  rename,
-  rm,
-  stat,
-  statfs,
-  truncate,
-  utimes,
-  writeFile,
-} from 'node:fs/promises';
+import * as fs from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Files, OpenFile, OpenMode } from '../peer/platform/files.ts';
 import { writeFileAtomically } from './fs/atomic-write.ts';
@@ -27,7 +14,7 @@ const FOLDER_MODE = 0o700;
 const FLAGS = { read: 'r', update: 'r+', create: 'wx', append: 'a' } as const;
 
 async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
-  const file = await open(path, FLAGS[mode], FILE_MODE);
+  const file = await fs.open(path, FLAGS[mode], FILE_MODE);
   return {
     read: async (into, at) => (await file.read(into, 0, into.length, at)).bytesRead,
     write: async (bytes, at) => void (await file.write(bytes, 0, bytes.length, at)),
@@ -43,33 +30,33 @@ export const files: Files = {
   userFolder: () => userFolder(),
 
   open: openFile,
-  read: (path) => readFile(path),
-  readText: (path) => readFile(path, 'utf8'),
-  write: (path, bytes) => writeFile(path, bytes, { mode: FILE_MODE }),
+  read: (path) => fs.readFile(path),
+  readText: (path) => fs.readFile(path, 'utf8'),
+  write: (path, bytes) => fs.writeFile(path, bytes, { mode: FILE_MODE }),
   writeAtomically: (path, text) => writeFileAtomically(path, [text]),
-  truncate: (path, size) => truncate(path, size),
+  truncate: (path, size) => fs.truncate(path, size),
   async stat(path) {
-    const { ctimeMs, ino, mtimeMs, size } = await stat(path);
+    const { ctimeMs, ino, mtimeMs, size } = await fs.stat(path);
     return { size, modifiedAt: mtimeMs, version: `${ino} ${size} ${ctimeMs}` };
   },
-  touch: (path, at) => utimes(path, at / 1_000, at / 1_000),
-  rename: (from, to) => retryWhileBusy(() => rename(from, to)),
-  remove: (path) => retryWhileBusy(() => rm(path, { force: true })),
+  touch: (path, at) => fs.utimes(path, at / 1_000, at / 1_000),
+  rename: (from, to) => retryWhileBusy(() => fs.rename(from, to)),
+  remove: (path) => retryWhileBusy(() => fs.rm(path, { force: true })),
 
   async list(folder) {
-    const entries = await readdir(folder, { withFileTypes: true });
+    const entries = await fs.readdir(folder, { withFileTypes: true });
     return entries.map((entry) => ({ name: entry.name, isFolder: entry.isDirectory() }));
   },
   async makeFolder(folder, { parents }) {
-    await mkdir(folder, { recursive: parents, mode: FOLDER_MODE });
+    await fs.mkdir(folder, { recursive: parents, mode: FOLDER_MODE });
   },
   async makeSecretFolder(folder) {
     makePrivateFolder(folder);
-    await chmod(folder, FOLDER_MODE);
+    await fs.chmod(folder, FOLDER_MODE);
   },
-  removeFolder: (folder) => retryWhileBusy(() => rm(folder, { recursive: true, force: true })),
+  removeFolder: (folder) => retryWhileBusy(() => fs.rm(folder, { recursive: true, force: true })),
   async freeBytes(folder) {
-    const { bavail, bsize } = await statfs(folder);
+    const { bavail, bsize } = await fs.statfs(folder);
     return bavail * bsize;
   },
   reserveBytes: 1024 ** 3,
