@@ -66,15 +66,27 @@ describe.each([
   test.each([
     [['copy', 'copy'], [true]],
     [['untick', 'copy'], []],
+    [['untick', 'reopen', 'copy'], []],
     [
       ['copy', 'untick'],
       [true, false],
     ],
   ])('after %j, the pin of the only member’s message was set to %j', async (steps, pins) => {
-    const row = textRow(1, { author: keyOf(1), text: 'Welcome! Rehearsal is on Tuesday' });
+    const row = textRow(1, {
+      id: crypto.randomUUID(),
+      author: keyOf(1),
+      text: 'Welcome! Rehearsal is on Tuesday',
+    });
     const fake = await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, [row]);
-    const box = screen.getByLabelText('Pin “Welcome! Rehearsal is on…” for waiting guests');
-    for (const step of steps) await (step === 'copy' ? press(t.invite.copy) : userEvent.click(box));
+    const box = screen.getByLabelText(
+      'Pin “Welcome! Rehearsal is on…” for guests when I pass the link on',
+    );
+    const actions = {
+      copy: async () => userEvent.click(await screen.findByRole('button', { name: t.invite.copy })),
+      untick: () => userEvent.click(box),
+      reopen: () => press(t.common.close).then(() => press(t.header.invite)),
+    };
+    for (const step of steps) await actions[step]();
     expect(fake.requests.filter(({ name }) => name === 'pinMessage')).toMatchObject(
       pins.map((isOn) => ({ args: { message: row.id, isOn } })),
     );

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { lastEditableMessage } from '../../store/conversation/references.ts';
@@ -20,6 +20,9 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
 
 const QUOTE_LENGTH_MAX = 24;
+
+/** The messages whose pin the user has declined, so that reopening the dialog does not tick it again. */
+const declined = new Set<MessageId>();
 
 export function TrustLine(props: {
   readonly link: string;
@@ -89,15 +92,18 @@ export function useWelcomePin(link: string): WelcomePin | null {
   const offersDescription = useOffersDescription(link);
   const message = useChat((state) => founderMessageIn(state)?.id);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
-  const [isOn, setOn] = useState(true);
+  const [choice, setChoice] = useState<boolean | null>(null);
   const [isApplied, setApplied] = useState(false);
   const line = sanitizeLine(concealSpoilers(text));
   if (message === undefined || line === '' || !(offersDescription || isApplied)) return null;
+  const isOn = choice ?? !declined.has(message);
   return {
     quote: line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line,
     isOn,
     choose: (isWanted) => {
-      setOn(isWanted);
+      setChoice(isWanted);
+      if (isWanted) declined.delete(message);
+      else declined.add(message);
       if (isApplied) void pinMessage({ message, isOn: isWanted });
     },
     apply: () => {

@@ -107,7 +107,7 @@ export const mailbox = {
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
-      pinWelcome: (text) => `„${text}“ für wartende Gäste anheften`,
+      pinWelcome: (text) => `„${text}“ für Gäste anheften, wenn ich den Link weitergebe`,
       whyPhone: 'Damit Gäste nicht warten, wenn dieser Computer aus ist:',
       addPhone: 'Vom Handy aus hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
