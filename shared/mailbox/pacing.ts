@@ -10,6 +10,8 @@ const LIVELY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
+/** The first pauses of a run are shorter, since a phone's whole visit may take less than a minute. */
+const FIRST_RECEIPT_PAUSES_MS = [4_000, 15_000];
 /** A task's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
 const RETRY_MS = 20_000;
 /** How often an idle peer plans again, to notice mail that has expired. */
@@ -34,7 +36,7 @@ export class Pacing {
   readonly #retries = new Map<MailTask, { at: number; readonly failures: number }>();
   #livelyUntil = -Infinity;
   #pausedUntil = -Infinity;
-  #receiptAt = -Infinity;
+  #receipts = { count: 0, nextAt: -Infinity, wasHidden: false };
 
   /** When to plan, after a change at `now`. */
   planAt(now: number): number {
@@ -52,11 +54,13 @@ export class Pacing {
     this.#dueSince.set(task, since);
     const isText = task === 'entries' || task === 'messages';
     const isPaused = isText && !this.isPageHidden && now >= this.#livelyUntil;
+    // A page that has just been hidden may get no later chance.
+    const isLastChance = this.isPageHidden && !this.#receipts.wasHidden;
     return Math.max(
       since + delayMs,
       this.#retries.get(task)?.at ?? -Infinity,
       isPaused ? this.#pausedUntil : -Infinity,
-      task === 'receipt' ? this.#receiptAt + RECEIPT_PAUSE_MS : -Infinity,
+      task === 'receipt' && !isLastChance ? this.#receipts.nextAt : -Infinity,
     );
   }
 
@@ -75,8 +79,11 @@ export class Pacing {
 
   posted(task: MailTask, isFull: boolean, now: number): void {
     this.#retries.delete(task);
-    if (task === 'receipt') this.#receiptAt = now;
-    else if (task === 'entries' || task === 'messages')
+    if (task === 'receipt') {
+      const { count } = this.#receipts;
+      const nextAt = now + (FIRST_RECEIPT_PAUSES_MS[count] ?? RECEIPT_PAUSE_MS);
+      this.#receipts = { count: count + 1, nextAt, wasHidden: this.isPageHidden };
+    } else if (task === 'entries' || task === 'messages')
       this.#pausedUntil = isFull ? now : now + PAUSE_MS;
   }
 

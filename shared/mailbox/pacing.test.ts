@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { Pacing } from './pacing.ts';
+
+function pauseAfterReceipt(pacing) {
+  pacing.posted('receipt', false, 0);
+  return pacing.readyAt('receipt', 0, 0);
+}
+
+test('the pause between receipts grows to a minute', () => {
+  const pacing = new Pacing();
+  expect(Array.from({ length: 4 }, () => pauseAfterReceipt(pacing))).toEqual([
+    4_000, 15_000, 60_000, 60_000,
+  ]);
+});
+
+test('hiding a page ends the pause, once', () => {
+  const pacing = new Pacing();
+  pauseAfterReceipt(pacing);
+  pacing.isPageHidden = true;
+  expect(pacing.readyAt('receipt', 0, 0)).toBe(0);
+  expect(pauseAfterReceipt(pacing)).toBeGreaterThan(0);
+});
