@@ -10,13 +10,13 @@ import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
+import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MailboxInviteHint } from '../mailbox/mailbox-invite-hint.tsx';
 import { StartAtLoginToggle } from '../settings/staying-online.tsx';
-import { AddPhoneStep, OfflineJoinOptions } from './offline-join-options.tsx';
+import { OfflineJoinOptions } from './offline-join-options.tsx';
 import { InternetUnreachableWarning, InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { JoinByAddress } from './join-code.tsx';
@@ -24,7 +24,7 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
-import { TrustLine, useWelcomePin } from './trust-line.tsx';
+import { DescriptionOffer, TrustLine, useWelcomePin } from './trust-line.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -103,7 +103,6 @@ function Invitation({
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} pin={pin} />}
       {reach === 'here' && works && <PageCode link={own.link} />}
       {reach === 'elsewhere' && own !== null && <PhoneLimit link={own.link} onHere={onHere} />}
       {clock !== null && (
@@ -111,6 +110,7 @@ function Invitation({
           {clock}
         </p>
       )}
+      {works && <DescriptionOffer link={own.link} pin={pin} />}
       {works && (
         <ShareableInvite
           reach={reach}
@@ -124,8 +124,8 @@ function Invitation({
           }}
         />
       )}
-      {works && isMailLink(own.link) && isSiteLink(own.link) && <AddPhoneStep isNext={isCopied} />}
       {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} />}
+      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} isNext={isCopied} />}
       {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
       {reach === 'here' && <DiscoverableToggle />}
       <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>

@@ -25,11 +25,12 @@ async function inviteElsewhere(invite: Parameters<typeof inviteView>[0]) {
   return fake;
 }
 
-test('with a site, the QR code and the limit are in sight, and the invitation is one sentence', async () => {
+test('with a site, the limit is in sight, the QR code a click away, and the invitation is one sentence', async () => {
   const fake = await inviteElsewhere({ link: onSite });
+  await userEvent.click(await screen.findByText(t.phones.showCode));
   const code = await screen.findByRole('img', { name: t.phones.code });
   const limit = screen.getByRole('combobox', { name: t.invite.people });
-  expect([code.closest('details'), limit.closest('details')]).toEqual([null, null]);
+  expect([code.closest('details').open, limit.closest('details')]).toEqual([true, null]);
   expect(limit.textContent).toBe('50 people');
   screen.getByText(t.mailbox.invite.trustWithoutPreview);
   await press(t.invite.copy);

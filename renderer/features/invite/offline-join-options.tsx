@@ -1,40 +1,34 @@
-/** What the inviter can do for guests who come while this computer is off: leave a welcome, and let them in from a phone. */
+/** Says what happens to guests who come while this computer is off, and offers to let them in from the inviter's phone. */
 import { Smartphone } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
-import { DescriptionOffer, type WelcomePin } from './trust-line.tsx';
-
-export function OfflineJoinOptions(props: {
-  readonly link: string;
-  readonly pin: WelcomePin | null;
-}) {
-  return (
-    <div className="invite-hosts">
-      <p>{t.mailbox.invite.anyTime}</p>
-      <div className="invite-others">
-        <DescriptionOffer {...props} />
-      </div>
-    </div>
-  );
-}
 
 /** `isNext`: the invitation has been copied. */
-export function AddPhoneStep({ isNext }: { readonly isNext: boolean }) {
+export function OfflineJoinOptions({
+  isNext,
+  link,
+}: {
+  readonly link: string;
+  readonly isNext: boolean;
+}) {
   const { offerPairingLink, openDialog } = useActions();
   const isOffered = useChat(
     ({ app: { devices } }) =>
       devices?.routes.includes('site') === true &&
       devices.list.every(({ kind }) => kind === 'computer'),
   );
-  if (!isOffered) return null;
+  if (!isOffered || !isSiteLink(link))
+    return <p className="invite-hosts">{t.mailbox.invite.anyTime}</p>;
   const add = (): void => {
     void offerPairingLink({ route: 'site' });
     openDialog({ kind: 'devices', returnTo: 'invite' });
   };
   return (
     <div className="invite-hosts">
-      <p>{t.mailbox.invite.whyPhone}</p>
+      <h3 className="field-label">{t.mailbox.invite.nextStep}</h3>
+      <p>{t.mailbox.invite.anyTime}</p>
       <Button look={isNext ? 'primary' : 'plain'} onClick={add}>
         <Smartphone size={16} aria-hidden />
         {t.mailbox.invite.addPhone}

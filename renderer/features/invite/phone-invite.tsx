@@ -35,7 +35,15 @@ function ServedCode({ link }: { readonly link: string }) {
 
 /** The QR code for phones outside the LAN, which need the static site and the mailbox. */
 export function SiteCode({ link }: { readonly link: string }) {
-  return isSiteLink(link) && isMailLink(link) && <PhoneCode url={link} />;
+  return (
+    isSiteLink(link) &&
+    isMailLink(link) && (
+      <details className="invites">
+        <summary>{t.phones.showCode}</summary>
+        <PhoneCode url={link} />
+      </details>
+    )
+  );
 }
 
 /** Says that the site or the mailbox is missing, and offers alternatives. */

@@ -34,11 +34,10 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     expect(within(main).queryAllByRole('heading')).toEqual([]);
     expect(main.textContent).toMatch(/Two days.*The boat.*Hello everybody.*You are in as soon/);
     const reminder = { name: t.mailbox.joining.tell('Ben') };
-    expect(screen.queryByRole('button', reminder)).toBeNull();
+    within(main).getByRole('button', reminder);
 
     await userEvent.click(screen.getByRole('button', { name: t.common.details }));
     const details = within(screen.getByRole('dialog'));
-    details.getByRole('button', reminder);
     await userEvent.click(details.getByRole('button', { name: t.joining.cancel }));
     expect(fake.requests.map(({ name }) => name)).toContain('cancelJoin');
   },

@@ -125,39 +125,39 @@ function lacksOnlyMember(phase: JoiningPhase): boolean {
   );
 }
 
-/**
- * One line below the messages that says what happens next. Shown when the join request goes through the mailbox, so the user has
- * nothing to do.
- */
+/** Says what happens next to a join request that goes through the mailbox, and offers to remind the inviter. */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
-  const { next, notified, posting } = t.mailbox.joining;
+  const { next, notified, posting, tell, toSend } = t.mailbox.joining;
+  const group = useChat(groupTitle);
+  const by = inviterIn(phase);
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   return (
-    <p className="joining-step" role="status">
-      {phase.mail === 'posted' && names.length > 0 && <strong>{notified(names)} </strong>}
-      {phase.mail === 'posted' ? next(names.length > 0 ? '' : inviterIn(phase)) : posting}
-    </p>
+    <>
+      <p className="joining-step" role="status">
+        {phase.mail === 'posted' && names.length > 0 && <strong>{notified(names)} </strong>}
+        {phase.mail === 'posted' ? next(names.length > 0 ? '' : by) : posting}
+      </p>
+      {phase.mail === 'posted' && (
+        <div className="joining-buttons">
+          <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
+        </div>
+      )}
+    </>
   );
 }
 
 /** The header's details button, with rarely needed information and actions for a join request that goes through the mailbox. */
 function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
   const [isOpen, setOpen] = useState(false);
-  const { comeBack, tell, toSend } = t.mailbox.joining;
-  const group = useChat(groupTitle);
-  const by = inviterIn(phase);
   return (
     <>
       <IconButton Icon={Info} label={t.common.details} onClick={() => setOpen(true)} />
       {isOpen && (
         <Dialog title={t.common.details} onClose={() => setOpen(false)}>
           <p>
-            {t.mailbox.explained} {comeBack}
+            {t.mailbox.explained} {t.mailbox.joining.comeBack}
           </p>
           <Until until={phase.invited?.until ?? 0} />
-          {phase.mail === 'posted' && (
-            <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
-          )}
           <div className="dialog-actions">
             <DiagnosticsButton />
             <CancelButton className="button" />

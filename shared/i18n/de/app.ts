@@ -216,7 +216,7 @@ export const app = {
       plural(messages, { one: 'Neue Nachricht', other: `${messages} neue Nachrichten` }),
     inGroups: (messages: number, groups: number) =>
       `${messages} neue Nachrichten in ${groups} Gruppen`,
-    waiting: 'Jemand möchte beitreten. Tippe, dann geht die Tür auf.',
+    waiting: 'Ein eingeladener Gast ist da. Öffne den Chat, dann ist er dabei.',
     isAway: {
       title: 'Du bist jetzt weg',
       body: 'In deinen Gruppen bist du trotzdem noch. Öffne Lockstep wieder, und du bekommst, was du verpasst hast.',

@@ -100,7 +100,8 @@ export const invite = {
   },
 
   phones: {
-    title: 'Mit dem Handy',
+    title: 'Für Gäste mit Handy',
+    showCode: 'Gästen einen QR-Code zeigen',
     code: 'QR-Code für Handys',
     enlarge: 'Vergrößern',
     largeCode: 'Vergrößerter QR-Code',

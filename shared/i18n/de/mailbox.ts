@@ -108,8 +108,8 @@ export const mailbox = {
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
       pinWelcome: (text) => `„${text}“ für Gäste anheften, wenn ich den Link weitergebe`,
-      whyPhone: 'Damit Gäste nicht warten, wenn dieser Computer aus ist:',
-      addPhone: 'Vom Handy aus hereinlassen',
+      nextStep: 'Als Nächstes: Nimm die Gruppe mit',
+      addPhone: 'Mein Handy hinzufügen und Gäste dort hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
       grace:
         'Damit keine Anfrage zu spät kommt, lässt die Einladung nach ihrem Ende noch drei Tage lang Leute herein, außer du nimmst sie zurück.',

@@ -214,7 +214,7 @@ export const app = {
       plural(messages, { one: 'New message', other: `${messages} new messages` }),
     inGroups: (messages: number, groups: number) => `${messages} new messages in ${groups} groups`,
     /** Pushed to a member's phone; at most 64 characters. */
-    waiting: 'Somebody is waiting to join. Tap to let them in.',
+    waiting: 'An invited guest is here. Opening the chat lets them in.',
     /** Shown when the window is closed for the first time. */
     isAway: {
       title: 'You are away now',

@@ -104,7 +104,8 @@ export const invite = {
 
   /** Phones that open the page of a member's app. */
   phones: {
-    title: 'With a phone',
+    title: 'For guests with a phone',
+    showCode: 'Show guests a QR code',
     code: 'QR code for phones',
     enlarge: 'Enlarge',
     largeCode: 'Enlarged QR code',

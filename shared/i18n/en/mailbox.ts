@@ -109,8 +109,8 @@ export const mailbox = {
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
       pinWelcome: (text: string) => `Pin “${text}” for guests when I pass the link on`,
-      whyPhone: 'Before you close this computer, so that guests don’t wait for it:',
-      addPhone: 'Let them in from your phone',
+      nextStep: 'Next: take the group with you',
+      addPhone: 'Add my phone, and let guests in from there',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
       grace:
         'So that no request comes too late, the invitation lets people in for three more days after its end, unless you take it back.',
