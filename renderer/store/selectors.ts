@@ -124,6 +124,14 @@ export function lastSeenAt({ presence, status }: ChatState, who: PersonKey): num
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
+/** Like {@link lastSeenAt}, but 0 if the last sign was the end of a connection: that person is known to have gone. */
+export function activeByMailAt(state: ChatState, who: PersonKey): number {
+  const at = lastSeenAt(state, who);
+  return deviceKeysOf(state.status, who).some((key) => state.presence.lastSeen[key]?.at === at)
+    ? 0
+    : at;
+}
+
 /** “last seen yesterday”; empty for a person who was never seen. */
 export function describeLastSeen(state: ChatState, who: PersonKey, now: number): string {
   const at = lastSeenAt(state, who);

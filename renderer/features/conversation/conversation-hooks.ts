@@ -57,14 +57,19 @@ const DAY_POLL_MS = 10_000;
 
 /** Start of the current local day. Re-renders when the day or the time zone changes. */
 export function useToday(): number {
-  return useSyncExternalStore(subscribeDay, today);
+  return useSyncExternalStore(subscribeClock, today);
+}
+
+/** Whether the time `at` lies within the last minute. Re-renders soon after that ends. */
+export function useIsJustNow(at: number): boolean {
+  return useSyncExternalStore(subscribeClock, () => Math.abs(Date.now() - at) < 60_000);
 }
 
 function today(): number {
   return dayOf(Date.now());
 }
 
-function subscribeDay(onChange: () => void): () => void {
+function subscribeClock(onChange: () => void): () => void {
   const timer = setInterval(onChange, DAY_POLL_MS);
   return () => clearInterval(timer);
 }

@@ -39,18 +39,24 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   expect(quorum.getAllByRole('listitem')).toHaveLength(2);
 });
 
-test('a member who was active by mail was last seen then, and the others get no words', async () => {
-  const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
-  const group = status({ mailbox, peers: [], leader: null, established: false });
-  const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() } };
-  const presence = { ...snapshot().presence, lastSeen };
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
-  const others = within(await screen.findByRole('list', { name: t.people.others }));
-  expect(others.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
-    expect.stringMatching(/id 2 · last seen at \d/),
-    expect.stringMatching(/id 3$/),
-  ]);
-});
+test.each([
+  [0, /id 2 · active just now/],
+  [120_000, /id 2 · last seen /],
+])(
+  'a member who was active by mail %i ms ago reads %s, and the others get no words',
+  async (ago, words) => {
+    const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
+    const group = status({ mailbox, peers: [], leader: null, established: false });
+    const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() - ago } };
+    const presence = { ...snapshot().presence, lastSeen };
+    renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
+    const others = within(await screen.findByRole('list', { name: t.people.others }));
+    expect(others.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
+      expect.stringMatching(words),
+      expect.stringMatching(/id 3$/),
+    ]);
+  },
+);
 
 test('the status panel explains the role to a learner', async () => {
   renderGroup(1, 3, appView({ capabilities: BROWSER_CAPABILITIES }));

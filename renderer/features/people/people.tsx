@@ -9,6 +9,7 @@ import { hasTypedIds } from '../../../shared/names.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
+  activeByMailAt,
   describeLastSeen,
   describeNamesake,
   isLearner,
@@ -20,7 +21,7 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useToday } from '../conversation/conversation-hooks.ts';
+import { useIsJustNow, useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
@@ -240,7 +241,8 @@ function PersonHints({ person }: { readonly person: Person }) {
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const state = isOnline ? t.status.online : lastSeen;
+  const isActive = useIsJustNow(useChat((chat) => activeByMailAt(chat, key)));
+  const state = isOnline ? t.status.online : isActive ? t.people.lastSeen.justNow : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
   const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
   const notes = lines.filter((note) => note !== '');

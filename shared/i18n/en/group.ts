@@ -168,6 +168,7 @@ export const group = {
     },
     others: 'Others',
     lastSeen: {
+      justNow: 'active just now',
       today: (time: string) => `last seen at ${time}`,
       earlier: (day: string) => `last seen ${day}`,
     },
