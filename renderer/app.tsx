@@ -101,6 +101,7 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     location.hash === START_GROUP_FRAGMENT ? { mode: 'start' } : {},
   );
   const earlyChat = useChat(earlyChatId);
+  const isLinking = useChat(({ app }) => (app.devices?.request ?? null) !== null);
   // An invite link opened through the OS overwrites the form's invite field.
   const { invite } = start;
   useEffect(() => {
@@ -119,7 +120,8 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
     case 'unreachable':
       return <UnreachableCard message={phase.message} />;
     case 'start':
-      return <StartCard start={start} typed={typed} onType={setTyped} />;
+      // Behind the dialog that links this device, a form for joining would mislead.
+      return isLinking ? null : <StartCard start={start} typed={typed} onType={setTyped} />;
     case 'joining':
       return <JoiningWindow key={selected} phase={phase} sides={sides} />;
     case 'open':

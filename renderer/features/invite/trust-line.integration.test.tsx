@@ -79,7 +79,7 @@ describe.each([
     });
     const fake = await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, [row]);
     const box = screen.getByLabelText(
-      'Pin “Welcome! Rehearsal is on…” for guests when I pass the link on',
+      'Pin “Welcome! Rehearsal is on Tuesday” for guests when I pass the link on',
     );
     const actions = {
       copy: async () => userEvent.click(await screen.findByRole('button', { name: t.invite.copy })),

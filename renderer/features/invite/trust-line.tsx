@@ -19,7 +19,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
 
-const QUOTE_LENGTH_MAX = 24;
+const QUOTE_LENGTH_MAX = 120;
 
 /** The messages whose pin the user has declined, so that reopening the dialog does not tick it again. */
 const declined = new Set<MessageId>();
