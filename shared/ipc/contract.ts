@@ -5,7 +5,7 @@
 import type { Inferred } from '../inferred.ts';
 import type { InvitePeople } from '../invites/people.ts';
 import type { TurnedAway } from '../invites/turned-away.ts';
-import type { EarlyMessage } from '../mailbox/early-message.ts';
+import type { EarlyMessage, GuestGreeting } from '../mailbox/early-message.ts';
 import type { MailDelivery } from '../mailbox/status.ts';
 import type { InvitePreview } from '../mailbox/invite-preview.ts';
 import type {
@@ -337,6 +337,7 @@ export type GroupPhase =
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
       readonly preview?: InvitePreview;
       readonly notified?: readonly string[];
+      readonly otherGreetings?: readonly GuestGreeting[];
     }
   | {
       readonly kind: 'open';

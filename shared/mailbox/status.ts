@@ -1,6 +1,7 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
 import { DAY_MS } from '../durations.ts';
 import { isInviteUsable } from '../model.ts';
+import type { GuestGreeting } from './early-message.ts';
 import type { InvitePreview } from './invite-preview.ts';
 
 /**
@@ -80,6 +81,8 @@ export interface MailboxStatus {
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */
   readonly isRequestRefused?: true;
+  /** While `joining`: what the other waiting guests have written. */
+  readonly otherGreetings?: readonly GuestGreeting[];
   /** While `joining`: the invite preview. The JSON interface fixes the name of this field. */
   readonly teaser?: InvitePreview;
 }

@@ -3,6 +3,7 @@
  * welcome.
  */
 import { DAY_MS } from '../../../shared/durations.ts';
+import type { GuestGreeting } from '../../../shared/mailbox/early-message.ts';
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -23,6 +24,7 @@ import type { OutgoingItem, RelayItem, Relays } from '../network/nostr-relays.ts
 import { postStamped } from './stamped-post.ts';
 import type { JoinPushes } from './ringing.ts';
 import { InvitePreviewReader } from './invite-preview/preview-reader.ts';
+import { WaitingGuests } from './invite-preview/waiting-guests.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEED_TIMEOUT_MS = 2_000;
@@ -61,6 +63,7 @@ export class MailJoiner {
   #hasPostFailed = false;
   #hasRefusalNotice = false;
   #isUnanswered = false;
+  #otherGuests: WaitingGuests | null = null;
   /**
    * The tag of refusal notices. Any holder of the link can post under it, so a notice is only reported to the user, and does not end the
    * join.
@@ -111,7 +114,23 @@ export class MailJoiner {
 
   #trackChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
-    this.#deps.onChange();
+    const { invite, keys, onChange, relays, state } = this.#deps;
+    const isWaiting =
+      this.#isUnanswered &&
+      (state.data.joining?.requestedAt ?? 0) > 0 &&
+      !this.#abort.signal.aborted;
+    if (isWaiting && invite.ticket.invite.uses !== 1)
+      this.#otherGuests ??= new WaitingGuests({
+        invite,
+        onChange,
+        relays,
+        self: keys.identity.publicKey,
+      });
+    onChange();
+  }
+
+  get otherGreetings(): readonly GuestGreeting[] {
+    return this.#otherGuests?.greetings ?? [];
   }
 
   /** Sends the join pushes once. If all fail, the next run tries again. */
@@ -170,6 +189,7 @@ export class MailJoiner {
   close(): void {
     this.#abort.abort();
     this.previewReader.close();
+    this.#otherGuests?.close();
     this.#postAlarm.clear();
     this.#pushAlarm.clear();
   }

@@ -232,7 +232,10 @@ export class MailService {
   }
 
   /** Null unless this peer is joining. */
-  get joiner(): Pick<MailJoiner, 'flush' | 'isUnanswered' | 'postIfDue' | 'previewReader'> | null {
+  get joiner(): Pick<
+    MailJoiner,
+    'flush' | 'isUnanswered' | 'otherGreetings' | 'postIfDue' | 'previewReader'
+  > | null {
     return this.#joiner;
   }
 

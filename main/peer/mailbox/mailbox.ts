@@ -447,10 +447,12 @@ export class Mailbox {
   #joinStatus(): Partial<MailboxStatus> {
     const [joining, joiner] = [this.#state?.data.joining, this.#service?.joiner];
     const preview = joiner?.previewReader.preview;
+    const otherGreetings = joiner?.otherGreetings ?? [];
     return {
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
       ...(!this.isOn && joining?.notified && { notified: joining.notified }),
       ...(joiner?.isUnanswered === true && { isUnanswered: true }),
+      ...(otherGreetings.length > 0 && { otherGreetings }),
       ...(preview && { teaser: preview }),
       ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
     };

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { type JoiningPhase, needsInvitation } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { preferredColourOf } from '../../store/colours.ts';
@@ -25,7 +25,10 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
   return selectedGroup(app)?.early;
 }
 
-/** The messages that the user has written before admission. In a direct chat they follow the other person's opening messages. */
+/**
+ * The messages that the user has written before admission, among those of other waiting guests. In a direct chat they
+ * follow the other person's opening messages.
+ */
 export function EarlyMessages() {
   const { deleteEarlyMessage } = useActions();
   const chat = useChat(shownDirectChat);
@@ -35,16 +38,22 @@ export function EarlyMessages() {
     ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
   );
   const [own, theirs] = [useEarlyMessages(), chat?.texts ?? []];
+  const others =
+    useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
   const today = useToday();
   const list = useRef<HTMLDivElement>(null);
-  const count = own.length + theirs.length;
+  const count = own.length + theirs.length + others.length;
   useEffect(() => {
     list.current?.scrollIntoView({ block: 'end' });
   }, [count]);
   if (count === 0) return null;
   const self = chat?.own ?? { name, colour: preferredColourOf(name) };
-  const rows: readonly EarlyRowProps[] = [
+  const rows: EarlyRowProps[] = [
     ...theirs.map((text) => ({ ...text, face: chat ?? self, tick: null })),
+    ...others.map(({ name, sentAt, text, who }) => {
+      const face = { name, colour: preferredColourOf(who) };
+      return { face, isGuest: true, sentAt, text, tick: null };
+    }),
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
         ? { ...message, face: self, tick: message.isPosted && !isStalled ? 'sent' : 'sending' }
@@ -56,6 +65,7 @@ export function EarlyMessages() {
           },
     ),
   ];
+  if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
   return (
     <div ref={list} className="list-sizer">
       {rows.map((row, index) => {
@@ -67,8 +77,8 @@ export function EarlyMessages() {
             {beginsDay && <DayDivider day={formatDay(sentAt, today)} />}
             <EarlyRow
               {...row}
-              first={beginsDay || above.face !== row.face}
-              isLast={index === count - 1}
+              first={beginsDay || JSON.stringify(above.face) !== JSON.stringify(row.face)}
+              isLast={index === rows.findLastIndex(({ tick }) => tick !== null)}
             />
           </Fragment>
         );

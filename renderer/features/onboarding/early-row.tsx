@@ -17,10 +17,12 @@ import { Bubble } from '../touch/message-touch.tsx';
 
 export interface EarlyRowProps {
   readonly face: ChatFace;
+  /** By another waiting guest. The label keeps a guest from posing as the inviter. */
+  readonly isGuest?: boolean;
   readonly text: string;
   /** Absent for a queued message, which gets its timestamp when it is sent. */
   readonly sentAt?: number;
-  /** Null for a message from the other person in a direct chat. */
+  /** Null for another person's message. */
   readonly tick: 'sending' | 'sent' | null;
   readonly onDelete?: () => void;
 }
@@ -41,6 +43,7 @@ export function EarlyRow(
   const head = first && (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
+      {props.isGuest && <span className="row-time">{t.joining.early.guest}</span>}
       {!isTouch && <span className="row-time">{time}</span>}
     </header>
   );

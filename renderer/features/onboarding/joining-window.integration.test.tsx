@@ -43,7 +43,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
   },
 );
 
-test('a waiting guest sees who is in the group, and who has been notified', async () => {
+test('a waiting guest sees who is in the group, who has been notified, and other guests as such', async () => {
   const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
   const phase = {
     kind: 'joining',
@@ -52,9 +52,11 @@ test('a waiting guest sees who is in the group, and who has been notified', asyn
     mail: 'posted',
     invited,
     notified: ['Ada', 'Ben'],
+    otherGreetings: [{ who: 'ab', name: 'Ada', text: 'Hi', sentAt: 1 }],
   };
   const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   await screen.findByText(t.mailbox.joining.notified(['Ada', 'Ben']));
+  expect(screen.getByRole('article').textContent).toMatch(/Adaguest.*Hi/);
   expect(screen.getByRole('main').textContent).toContain(t.invitation.people(['Ada', 'Ben'], 3));
 });

@@ -137,7 +137,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
         {phase.mail === 'posted' && names.length > 0 && <strong>{notified(names)} </strong>}
         {phase.mail === 'posted' ? next(names.length > 0 ? '' : by) : posting}
       </p>
-      {phase.mail === 'posted' && (
+      {phase.mail === 'posted' && names.length === 0 && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

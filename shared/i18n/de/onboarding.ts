@@ -238,6 +238,7 @@ export const onboarding = {
     cancel: 'Beitritt abbrechen',
     cancelAndDelete: 'Abbrechen und löschen',
     early: {
+      guest: 'Gast',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
       delete: 'Diese Nachricht löschen',
     },

@@ -231,6 +231,7 @@ export const onboarding = {
     cancelAndDelete: 'Cancel and delete',
     /** Messages written before admission. */
     early: {
+      guest: 'guest',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       delete: 'Delete this message',
     },

@@ -4,6 +4,7 @@ import { hasUsableRelay } from '../../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerError } from '../../../../shared/model.ts';
 import { hasDhtAddress } from '../../addresses.ts';
+import { isDeepEqual } from '../../deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import { inviteSeeds, inviteSummary, type OpenParams } from './opening.ts';
 
@@ -19,9 +20,11 @@ export class JoinProgress {
   #obstacle: Obstacle = { notice: null };
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
-  #mail: MailRequestState = null;
-  #notified: MailboxStatus['notified'];
-  #preview: JoiningPhase['preview'];
+  /** Null unless the request goes by mail. Unreachable members are no obstacle then. */
+  #byMail: Pick<
+    JoiningPhase,
+    'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview'
+  > | null = null;
 
   constructor(params: OpenParams) {
     this.#params = params;
@@ -29,29 +32,27 @@ export class JoinProgress {
 
   get phase(): JoiningPhase {
     const { inviteLink, target } = this.#params;
-    const [mail, preview, notified] = [this.#mail, this.#preview, this.#notified];
     const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
-    // While the request goes by mail, unreachable members are no obstacle.
-    const progress =
-      mail === null
-        ? this.#obstacle
-        : {
-            notice: null,
-            mail,
-            ...(preview && { preview }),
-            ...(notified && { notified }),
-          };
-    return { kind: 'joining', target, ...invited, ...(this.#ban ?? progress) };
+    return {
+      kind: 'joining',
+      target,
+      ...invited,
+      ...(this.#ban ?? this.#byMail ?? this.#obstacle),
+    };
   }
 
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
-    const [mail, preview] = [mailRequestStateOf(mailbox), mailbox?.teaser];
-    const notified = mailbox?.notified;
-    if (mail === this.#mail && preview === this.#preview && notified === this.#notified)
-      return false;
-    [this.#mail, this.#preview, this.#notified] = [mail, preview, notified];
-    return true;
+    const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
+    const { notified, otherGreetings, teaser: preview } = mailbox ?? {};
+    this.#byMail = mail && {
+      notice: null,
+      mail,
+      ...(preview && { preview }),
+      ...(notified && { notified }),
+      ...(otherGreetings && mail === 'posted' && { otherGreetings }),
+    };
+    return !isDeepEqual(this.#byMail, before);
   }
 
   /** Returns whether the warning is about an obstacle to joining. */

@@ -181,3 +181,23 @@ test('a forbidden browser gets no text in by a request that denies being one', a
   await finalAt(host, host.messages.sendText({ text: 'later' }));
   expect([await finalTexts(host), pendingTexts(host)]).toEqual([['later'], []]);
 });
+
+test('waiting guests read each other, but nobody who has been welcomed', async () => {
+  const world = await World.create();
+  const ada = world.person(9, 'Ada');
+  const founder = await ada.startAndRead();
+  const { link: invite } = valueOf(await founder.membership.makeInvite({ until: 0, uses: 50 }));
+  await quit(founder);
+  await requestToJoin(world.person(1, 'Ben'), invite, { early: earlyStore('regretted') });
+  const host = await ada.start();
+  await until(async () => expect(await finalTexts(host)).toEqual(['regretted']));
+  await quit(host);
+
+  await requestToJoin(world.person(2, 'Cleo'), invite, { early: earlyStore('before') });
+  const mia = await world.person(3, 'Mia').start({ invite, early: earlyStore('own') });
+  const read = () =>
+    mia.status().mailbox?.otherGreetings?.map(({ name, text }) => `${name}: ${text}`);
+  await until(() => expect(read()).toEqual(['Cleo: before']));
+  await requestToJoin(world.person(4, 'Dev'), invite, { early: earlyStore('live') });
+  await until(() => expect(read()).toEqual(['Cleo: before', 'Dev: live']));
+});

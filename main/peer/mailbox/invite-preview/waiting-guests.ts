@@ -1,0 +1,129 @@
+/**
+ * Lets the guests of one invite talk while no member is online: a joining peer reads the greetings in the others' join requests. A guest
+ * who has a welcome is left out, since its messages may have been deleted or hidden in the group.
+ */
+import { DAY_MS } from '../../../../shared/durations.ts';
+import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts';
+import { isRelayOut } from '../../../../shared/mailbox/status.ts';
+import type { PeerKey } from '../../../../shared/model.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import { verifyAdmission } from '../../../../shared/record/roster.ts';
+import { Alarm, wallNow } from '../../clock.ts';
+import { verifySignature } from '../../keys/identity.ts';
+import type { ParsedInviteLink } from '../../keys/invite.ts';
+import type {
+  RelayFilter,
+  RelayItem,
+  Relays,
+  RelaySubscription,
+} from '../../network/nostr-relays.ts';
+import { openJoinRequest, type Rendezvous, rendezvousOf, welcomeTagOf } from '../join-request.ts';
+
+/** Older requests are not read. */
+const AGE_MS_MAX = 2 * DAY_MS;
+const GUESTS_MAX = 50;
+/** Events that arrive within this time share one update of the subscription. */
+const BATCH_MS = 50;
+
+export interface WaitingGuestsDeps {
+  readonly invite: ParsedInviteLink;
+  readonly relays: Pick<Relays, 'statusOf' | 'subscribe'>;
+  readonly self: PeerKey;
+  readonly onChange: () => void;
+}
+
+export class WaitingGuests {
+  readonly #deps: WaitingGuestsDeps;
+  readonly #rendezvous: Rendezvous;
+  readonly #subscription: RelaySubscription;
+  readonly #alarm = new Alarm(() => this.#update());
+  readonly #guests = new Map<
+    PeerKey,
+    { readonly welcomeTag: string; readonly greetings: readonly GuestGreeting[] }
+  >();
+  /** The tags under which a welcome was found. */
+  readonly #welcomed = new Set<string | null>();
+  /** The relays that have been read for all of `#filter`. */
+  readonly #synced = new Set<string>();
+  #filter: RelayFilter;
+  #greetings: readonly GuestGreeting[] = [];
+
+  constructor(deps: WaitingGuestsDeps) {
+    const { group, relays = [], ticket } = deps.invite;
+    this.#deps = deps;
+    this.#rendezvous = rendezvousOf(group, ticket.invite.key);
+    this.#filter = { relays, authors: [], tags: [this.#rendezvous.tag] };
+    const changed = (): void => this.#alarm.within(BATCH_MS);
+    this.#subscription = deps.relays.subscribe(this.#filter, {
+      since: (_, tag) => (tag === this.#rendezvous.tag ? Math.max(0, wallNow() - AGE_MS_MAX) : 0),
+      item: (item) => {
+        if (item.tag === this.#rendezvous.tag) this.#addRequest(item);
+        else this.#welcomed.add(item.tag);
+        changed();
+      },
+      served: () => undefined,
+      synced: (relay) => {
+        this.#synced.add(relay);
+        changed();
+      },
+      changed,
+    });
+  }
+
+  get greetings(): readonly GuestGreeting[] {
+    return this.#greetings;
+  }
+
+  close(): void {
+    this.#subscription.close();
+    this.#alarm.clear();
+  }
+
+  /** The event's signature covers the greetings, and the guest has signed the event's key. */
+  #addRequest({ author, content }: RelayItem): void {
+    const { invite, self } = this.#deps;
+    const request = openJoinRequest(content, this.#rendezvous.key);
+    if (request?.keys.nostr !== author) return;
+    const { admission, keys } = request;
+    const { who } = admission;
+    const known = this.#guests.get(who);
+    if (who === self || (known === undefined && this.#guests.size >= GUESTS_MAX)) return;
+    if (request.greetings.length <= (known?.greetings.length ?? 0)) return;
+    if (
+      admission.invite.key !== invite.ticket.invite.key ||
+      !verifyAdmission(admission, verifySignature)
+    )
+      return;
+    const greetings = request.greetings.flatMap(({ body, sentAt }) => {
+      const payload = payloadOf(body);
+      if (payload.kind !== 'text') return [];
+      return {
+        who,
+        name: keys.member.name,
+        text: payload.text,
+        sentAt: Math.min(sentAt, wallNow()),
+      };
+    });
+    this.#guests.set(who, { welcomeTag: welcomeTagOf(invite.group, keys.box), greetings });
+  }
+
+  /** Shows a guest only after the relays have been asked for its welcome. */
+  #update(): void {
+    const { onChange, relays } = this.#deps;
+    const isDone = (relay: string): boolean =>
+      this.#synced.has(relay) || isRelayOut(relays.statusOf(relay));
+    if (this.#synced.size === 0 || !this.#filter.relays.every(isDone)) return;
+    const waiting = [...this.#guests.values()].filter(
+      ({ welcomeTag }) => !this.#welcomed.has(welcomeTag),
+    );
+    const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
+    if (tags.every((tag) => this.#filter.tags.includes(tag))) {
+      this.#greetings = waiting.flatMap(({ greetings }) => greetings);
+      onChange();
+      return;
+    }
+    this.#filter = { ...this.#filter, tags };
+    this.#synced.clear();
+    this.#subscription.update(this.#filter);
+  }
+}
