@@ -124,8 +124,9 @@ export function lastSeenAt({ presence, status }: ChatState, who: PersonKey): num
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
-/** Like {@link lastSeenAt}, but 0 if the last sign was the end of a connection: that person is known to have gone. */
+/** Like {@link lastSeenAt}, but 0 without the mailbox, or if the last sign was the end of a connection: that person has gone. */
 export function activeByMailAt(state: ChatState, who: PersonKey): number {
+  if (state.status?.mailbox === undefined) return 0;
   const at = lastSeenAt(state, who);
   return deviceKeysOf(state.status, who).some((key) => state.presence.lastSeen[key]?.at === at)
     ? 0

@@ -44,7 +44,7 @@ test('member search ignores accents, works by keyboard, and reports no match', a
   await userEvent.keyboard('{Escape}');
   expect(names()).toHaveLength(40);
   await userEvent.keyboard('{ArrowDown}{ArrowDown}');
-  expect(document.activeElement?.textContent).toBe('Ben');
+  expect(document.activeElement?.textContent).toBe('Ben (id 2)');
   await userEvent.type(search, 'zoe{Enter}');
   expect(screen.getByRole('dialog', { name: 'Zoë' })).toBeTruthy();
 });
