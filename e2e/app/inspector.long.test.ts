@@ -219,7 +219,7 @@ test('inspector: a peer shows what it sends, receives and decides', async () => 
   await ben.page.getByRole('button', { name: t.settings.title }).click();
   await ben.page.getByRole('checkbox', { name: t.settings.shareProtocol }).check();
   await ben.page.keyboard.press('Escape');
-  await ben.page.getByRole('button', { name: t.header.seenBy('Ada', 1) }).waitFor();
+  await ben.page.getByRole('button', { name: t.header.traceSubscribers('Ada', 1) }).waitFor();
   await logs.getByRole('rowheader', { name: 'Ben' }).waitFor();
   await page.getByRole('tab', { name: protocol.tabs.story }).click();
   await ben.say('look at this');

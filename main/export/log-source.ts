@@ -20,7 +20,7 @@ import { GroupProfile } from '../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Decisions, Roster } from '../../shared/record/roster.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
-import { Topics } from '../../shared/record/topic-directory.ts';
+import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
@@ -104,7 +104,7 @@ export async function sourceOfLog({
 class MembersFromLog {
   readonly #state: GroupProfile;
   readonly #roster: Roster;
-  readonly #topics: Topics;
+  readonly #topics: TopicDirectory;
   readonly #info: GroupInfo;
   readonly #members = new Map<string, MemberView>();
   readonly #pendingNames = new Map<PersonKey, string>();
@@ -113,7 +113,7 @@ class MembersFromLog {
     const signatures = new RecordVerifier(origin);
     const isSigned = (message: Message): boolean => signatures.isSignedByAuthor(message);
     this.#state = new GroupProfile(isSigned, () => this.#roster);
-    this.#topics = new Topics(isSigned);
+    this.#topics = new TopicDirectory(isSigned);
     this.#info = new GroupInfo(isSigned);
     const checks = { isSigned, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));

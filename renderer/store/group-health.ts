@@ -30,7 +30,7 @@ export interface GroupHealth {
   readonly tone: HealthTone;
   /** A few words for the header. */
   readonly label: string;
-  /** A short sentence about a change or a fault; otherwise the label. */
+  /** A short sentence about a change or a fault. Falls back to `label`. */
   readonly headline: string;
   /** The consequence for the user; empty if there is none. */
   readonly detail: string;

@@ -105,7 +105,7 @@ const NOTHING_SEEN: AttentionState = {
 
 const NONE_UNSENT: ReadonlySet<MessageId> = new Set();
 
-const NO_PRESENCE: PresenceView = { typing: [], readTo: {}, lastSeen: {}, seenBy: [] };
+const NO_PRESENCE: PresenceView = { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] };
 
 const NONE_REFERENCED: ReadonlyMap<MessageId, Row | null> = new Map();
 

@@ -251,7 +251,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     conversation: conversationOf([]),
     pending: [],
     verifiedKeys: [],
-    presence: { typing: [], readTo: {}, lastSeen: {}, seenBy: [] },
+    presence: { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] },
     draft: '',
     draftTarget: null,
     unread: null,

@@ -434,7 +434,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       status: status(alone),
       presence: {
         typing: [],
-        seenBy: [],
+        traceSubscribers: [],
         readTo: { [keyOf(2)]: 1234, [keyOf(3)]: 1190 },
         lastSeen: {
           [keyOf(2)]: { at: Date.now() - 60_000, storedTo: 1234 },

@@ -447,7 +447,7 @@ export interface PresenceView {
   /** Each member's last-seen state, persisted across restarts. */
   readonly lastSeen: Readonly<Record<PeerKey, LastSeen>>;
   /** The members that currently receive this peer's protocol trace. */
-  readonly seenBy: readonly PersonKey[];
+  readonly traceSubscribers: readonly PersonKey[];
 }
 
 /** When a member was last connected, and how much of the log they had. */

@@ -465,9 +465,9 @@ function maybeLeadAlone(s: ReplicaState): void {
   if (s.role.kind === 'leading' || s.attempt !== null || hearsQuorum(s)) return;
   // A stale peer cannot know that the second voter never voted.
   if (needsAnotherVoter(s)) return;
-  const guests = revertibleVoterSet(s);
-  if (guests === null) return;
-  rollBackOwnEntries(s, guests.seq - 1);
+  const voterSet = revertibleVoterSet(s);
+  if (voterSet === null) return;
+  rollBackOwnEntries(s, voterSet.seq - 1);
   prepare(s);
 }
 

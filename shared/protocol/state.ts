@@ -198,7 +198,7 @@ export class ReplicaState {
       leaveAskedAt: null,
       droppedBy: null,
       left: false,
-      guest: null,
+      revertible: null,
     };
     assert(
       compareEpochs(this.promised, this.log.last.epoch) >= 0,

@@ -5,7 +5,7 @@ import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
 import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
-import { findTopicByName, Topics } from './topic-directory.ts';
+import { findTopicByName, TopicDirectory } from './topic-directory.ts';
 
 const topic = 'c0ffee00c0ffee00';
 const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];
@@ -71,7 +71,7 @@ test.each<[string, readonly (readonly [number, TopicAction])[], object | undefin
   ],
   ['a new name opens nothing', [[ADMIN, renames]], undefined],
 ])('%s, final or not', (_, acts, expected) => {
-  const topics = new Topics(() => true);
+  const topics = new TopicDirectory(() => true);
   const messages = acts.map(([author, what], i) => act(i + 1, author, what));
   const wanted = expected === undefined ? [] : [expected];
   for (const message of messages) topics.applyPending(message, rights);
@@ -81,7 +81,7 @@ test.each<[string, readonly (readonly [number, TopicAction])[], object | undefin
 });
 
 test('a forged record opens no topic', () => {
-  const topics = new Topics(() => false);
+  const topics = new TopicDirectory(() => false);
   topics.applyFinal(act(1, BEN, opens), rights);
   expect(topics.all).toEqual([]);
 });

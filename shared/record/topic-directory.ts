@@ -42,7 +42,7 @@ type Rights = Pick<
   'admins' | 'finalPersonOf' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'
 >;
 
-export class Topics {
+export class TopicDirectory {
   readonly #isSigned: IsSigned;
   readonly #final = new Map<TopicId, TopicView>();
   readonly #pending = new Map<MessageId, TopicStep>();

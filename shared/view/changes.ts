@@ -146,7 +146,7 @@ function react(
   } else if (by?.delete(author) === true && by.size === 0) reactions.delete(emoji);
 }
 
-/** Messages with a pending hiding, and the admin who hid each. */
+/** The messages that pending records hide, and the admin who hid each. */
 export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 
 /** `messages` must be in their current order, and their hidings must be by admins. */
@@ -160,7 +160,7 @@ export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHi
   return hiders;
 }
 
-/** A final row, hidden if it has a pending hiding. */
+/** Hides a final row as soon as an admin's record arrives, before that record is final. */
 export function rowHiddenBy(hiders: PendingHidings, row: Row): Row {
   const author = hiders.get(row.id);
   if (author === undefined) return row;

@@ -15,7 +15,7 @@ import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { BaseParts } from '../replica-host/base-parts.ts';
 import type { GroupParts } from '../replica-host/group-parts.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from '../replica-host/commands/device-commands.ts';
 import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';

@@ -30,7 +30,7 @@ export class ReadyDispatcher {
     this.#deps.detached.attach();
     if (status.isDirty) access.enforce();
     if (status.isDirty) this.#deps.infoDirectory.refresh();
-    access.disconnectImpostors();
+    access.disconnectUnconfirmed();
     if (changed !== null) {
       members.trackQuorum(changed);
       forkOffers.trackQuorum(changed.established);

@@ -40,7 +40,7 @@ import {
   badCommand,
   onlyAdminsCan,
 } from '../replica-host/commands/command-errors.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 import { nameError } from '../replica-host/peer-options.ts';
 
 export interface InfoCommandsDeps extends Pick<

@@ -4,7 +4,7 @@ import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 
 export type InfoDirectoryDeps = Pick<HostParts, 'files' | 'group' | 'members'>;
 

@@ -150,7 +150,7 @@ export class GroupSession implements GroupHandlers {
     });
     this.traceSharing = new TraceSharing({
       isAllowed: () => store.settings().shareProtocol,
-      onSeenByChanged: () => this.#emitPresence(),
+      onSubscribersChanged: () => this.#emitPresence(),
     });
     this.mailbox = new MailboxSetup(ref, {
       ...options,
@@ -179,7 +179,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   get #presenceView(): PresenceView {
-    return { ...this.presences.view, seenBy: this.traceSharing.seenBy };
+    return { ...this.presences.view, traceSubscribers: this.traceSharing.traceSubscribers };
   }
 
   #emitPresence(): void {

@@ -139,9 +139,9 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#session.turnedAway.onStatus(reported);
     const status = this.#session.directChat.withKnownDeparture(reported);
     const { onCardChanged, store, emit } = this.#options;
-    const hasOtherTopics = status.topics?.length !== this.#lastStatus?.topics?.length;
+    const hasTopicCountChanged = status.topics?.length !== this.#lastStatus?.topics?.length;
     this.#lastStatus = status;
-    if (hasOtherTopics) void this.#session.conversation?.unread.recount();
+    if (hasTopicCountChanged) void this.#session.conversation?.unread.recount();
     this.#isBehind = isBehind(status);
     this.#session.presences.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged) store.updateGroupNow(this.#session.ref, { diverged: true });

@@ -94,7 +94,7 @@ export class PresenceTracker {
   }
 
   /** The other members' presence, for the renderer. */
-  get view(): Omit<PresenceView, 'seenBy'> {
+  get view(): Omit<PresenceView, 'traceSubscribers'> {
     const { showReading, showWriting } = this.#options.settings();
     return {
       typing: showWriting ? [...this.#typing.keys()] : [],

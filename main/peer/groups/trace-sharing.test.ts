@@ -22,7 +22,7 @@ function pair() {
   const witnesses: (PeerTraceListener | null)[] = [null, null];
   const allowed = [false, false];
   const apps = keys.map(
-    (_, at) => new TraceSharing({ isAllowed: () => allowed[at] === true, onSeenByChanged }),
+    (_, at) => new TraceSharing({ isAllowed: () => allowed[at] === true, onSubscribersChanged }),
   );
   const write = (at: number, text: string): void =>
     witnesses[at]?.([{ at: 0, peer: at + 1, kind: 'writes', id: text, text }]);
@@ -46,7 +46,7 @@ function pair() {
 
 const peer = { connected: true, suspected: false, phi: 0, rttMs: null, commit: 0 };
 
-const onSeenByChanged = (): void => undefined;
+const onSubscribersChanged = (): void => undefined;
 
 test('a watching member gets the traces of members who opted in, and they see who is watching', () => {
   const { allowed, apps, write } = pair();
@@ -58,7 +58,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   ada.setTraceListener(look);
   write(1, 'nobody may see this');
   vi.advanceTimersByTime(1_000);
-  expect([seen, ben.seenBy]).toEqual([[[1, 'thaws']], []]);
+  expect([seen, ben.traceSubscribers]).toEqual([[[1, 'thaws']], []]);
 
   allowed[1] = true;
   ben.applySettings();
@@ -68,7 +68,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
     [2, 'thaws'],
     [2, 'writes'],
   ]);
-  expect([ben.seenBy, ada.seenBy]).toEqual([['ada'], []]);
+  expect([ben.traceSubscribers, ada.traceSubscribers]).toEqual([['ada'], []]);
 
   // After a silence, the inspector learns that Ben has stopped sharing.
   allowed[1] = false;
@@ -76,7 +76,7 @@ test('a watching member gets the traces of members who opted in, and they see wh
   vi.advanceTimersByTime(3_000);
   expect(seen.at(-1)).toEqual([2, 'hushes']);
   ada.setTraceListener(null);
-  expect(ben.seenBy).toEqual([]);
+  expect(ben.traceSubscribers).toEqual([]);
 });
 
 test('a member that sends too many events, or future ones, cannot exhaust memory', () => {

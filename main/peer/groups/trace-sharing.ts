@@ -35,8 +35,8 @@ type Node = Pick<Peer, 'sendPresence' | 'status' | 'setTraceListener'>;
 
 export interface TraceSharingOptions {
   readonly isAllowed: () => boolean;
-  /** {@link TraceSharing.seenBy} has changed. */
-  readonly onSeenByChanged: () => void;
+  /** {@link TraceSharing.traceSubscribers} has changed. */
+  readonly onSubscribersChanged: () => void;
 }
 
 export class TraceSharing {
@@ -66,7 +66,7 @@ export class TraceSharing {
   }
 
   /** The members that currently receive this peer's trace. */
-  get seenBy(): readonly PeerKey[] {
+  get traceSubscribers(): readonly PeerKey[] {
     return this.#options.isAllowed() ? [...this.#members.keys()] : [];
   }
 
@@ -91,7 +91,7 @@ export class TraceSharing {
   /** Applies changed settings. */
   applySettings(): void {
     this.#updateTracing('members');
-    this.#options.onSeenByChanged();
+    this.#options.onSubscribersChanged();
   }
 
   /** Handles a member's subscription or batch of events. */
@@ -113,7 +113,7 @@ export class TraceSharing {
     } else this.#members.delete(who);
     if ((timer === undefined) !== isSubscribed) return;
     this.#updateTracing('members');
-    this.#options.onSeenByChanged();
+    this.#options.onSubscribersChanged();
   }
 
   /**
@@ -121,7 +121,7 @@ export class TraceSharing {
    * if only the members changed.
    */
   #updateTracing(changed: 'window' | 'members' | 'everybody'): void {
-    const isShared = this.seenBy.length > 0;
+    const isShared = this.traceSubscribers.length > 0;
     this.#unsent = [];
     if (this.#sendTimer !== null) clearInterval(this.#sendTimer);
     this.#sendTimer = isShared ? setInterval(() => this.#sendBatch(), SEND_MS) : null;

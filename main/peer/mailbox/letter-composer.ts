@@ -24,7 +24,7 @@ import { wallNow } from '../clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailRoster } from './mail-roster.ts';

@@ -15,7 +15,7 @@ import { Alarm, monotonicNow } from '../clock.ts';
 import type { Group } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';

@@ -164,7 +164,7 @@ export const FRAMES_AT_ONCE = 64;
  * Weight of a sent byte in the read budget, where a received byte weighs 1. A small history request has a response of
  * 192 KiB; all throttled peers together are sent 64 MB a second.
  */
-export const SENT_COSTS = 1 / 32;
+export const SENT_BYTE_WEIGHT = 1 / 32;
 
 /**
  * Presence frames a second on one connection. An honest peer sends two or three; the excess is dropped, so that no peer

@@ -7,7 +7,7 @@ import {
   STRANGERS_BYTES_PER_SECOND,
   READ_COSTS_BYTES,
   READ_PAUSE_MS_MIN,
-  SENT_COSTS,
+  SENT_BYTE_WEIGHT,
 } from './limits.ts';
 
 /** The traffic to charge: what a series of reads has received, and the bytes sent since the previous charge. */
@@ -26,7 +26,7 @@ export class ReadBudgetShare {
   /** Charges traffic; `strangers` connections share the budget. Returns how long to pause reading, milliseconds. */
   use({ reads, bytes, frames, sentBytes }: ReadTraffic, strangers: number, now: number): number {
     const work = reads * READ_COSTS_BYTES + frames * FRAME_COSTS_BYTES;
-    const costs = bytes + work + sentBytes * SENT_COSTS;
+    const costs = bytes + work + sentBytes * SENT_BYTE_WEIGHT;
     const perSecond = STRANGERS_BYTES_PER_SECOND / strangers;
     this.#until = Math.max(this.#until, now) + (costs / perSecond) * 1_000;
     const rest = this.#until - now;

@@ -9,7 +9,7 @@ import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { badCommandAsync } from '../replica-host/commands/command-errors.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
-import type { HostParts } from '../replica-host/parts.ts';
+import type { HostParts } from '../replica-host/host-parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;

@@ -26,7 +26,7 @@ export class Push {
     this.#deps = deps;
   }
 
-  /** Gives this device's subscription to the other members, or to the one that admits it. Null withdraws it. */
+  /** Gives this device's subscription to the other members, or, while joining, to the admitting member. Null withdraws it. */
   async publish(subscription: Subscription | null): Promise<void> {
     this.#deps.mailbox.setSubscription(subscription);
     this.#publisher ??= import('./record-publisher.ts').then(

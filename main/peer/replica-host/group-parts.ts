@@ -1,4 +1,4 @@
-/** The layer of a peer's components above base-parts.ts. */
+/** The dependencies of the components that watch the log and the connections. base-parts.ts explains the layers. */
 import type { BaseParts } from './base-parts.ts';
 import type { History } from './history.ts';
 import type { GroupState } from './membership/group-state.ts';

@@ -136,7 +136,7 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   const view = viewOf(before, decided);
   const log = story([1], ...before, removal, ben.picks(list, 2));
   expect(view.applyEntries(log.slice(4, 5), SEEN, decided)).toEqual([2]);
-  expect(view.listNotificationsFor(cleo.key, [2], 4)).toEqual([
+  expect(view.listNoticesFor(cleo.key, [2], 4)).toEqual([
     { message: list.id, seq: 2, question: 'Who drives?', event: { kind: 'seated', label: 'Car' } },
   ]);
   view.applyEntries(log.slice(5), SEEN, decided);

@@ -140,7 +140,7 @@ export class Projector {
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
       const listNotices =
-        view.seq > since ? view.listNotificationsFor(this.#source.self, changed, since) : [];
+        view.seq > since ? view.listNoticesFor(this.#source.self, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, listNotices);
       // If the read returned no new entry although some were final at the request, don't read again at once: the next
       // `commitTo` does.

@@ -311,7 +311,7 @@ export class ViewDatabase {
   }
 
   /** Notifications for `self` about the lists at these row indexes, from their changes after seq `since`. */
-  listNotificationsFor(self: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
+  listNoticesFor(self: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
     return rowIndexes.flatMap((rowIndex) => {
       const stored = this.#run.list.get(rowIndex) as StoredRow | undefined;
       if (stored === undefined) return [];

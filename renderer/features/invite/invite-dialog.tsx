@@ -24,7 +24,8 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
-import { DescriptionOffer, TrustLine, useWelcomePin } from './trust-line.tsx';
+import { PreviewOffer, usePreviewPin } from './preview-offer.tsx';
+import { TrustLine } from './trust-line.tsx';
 import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -91,7 +92,7 @@ function Invitation({
   const { openDialog } = useActions();
   const invites = useInvites();
   const { markCopied, make, own } = invites;
-  const pin = useWelcomePin(own?.link ?? '');
+  const pin = usePreviewPin(own?.link ?? '');
   const [isCopied, setCopied] = useState(false);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // The dialog covers the clock skew notice, which matters most for invites.
@@ -110,7 +111,7 @@ function Invitation({
           {clock}
         </p>
       )}
-      {works && <DescriptionOffer link={own.link} pin={pin} />}
+      {works && <PreviewOffer link={own.link} pin={pin} />}
       {works && (
         <ShareableInvite
           reach={reach}

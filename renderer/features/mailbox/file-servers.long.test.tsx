@@ -169,7 +169,9 @@ test.each([
   const fake = show({ rows: [], pending, status: alone({ ...ON, ...mailbox }) });
   await screen.findByRole('article');
   const lastSeen = { [ben.key]: { at: 0, storedTo: 0, activeAt: Date.now() - ago } };
-  act(() => fake.emit('presence-changed', { typing: [], readTo: {}, seenBy: [], lastSeen }));
+  act(() =>
+    fake.emit('presence-changed', { typing: [], readTo: {}, traceSubscribers: [], lastSeen }),
+  );
   expect(document.querySelector('.divider-history-gap')?.textContent).toBe(words);
 });
 

@@ -65,7 +65,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
         </button>
         {details.over && <p className="header-role">{role}</p>}
       </div>
-      <SeenBy />
+      <TraceSubscribersButton />
       <IconButton
         Icon={Search}
         label={t.common.search}
@@ -90,13 +90,16 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
   );
 }
 
-/** Shows that another member is inspecting this peer, with one-click access to the switch. */
-export function SeenBy() {
+/** Shows that another member is inspecting this peer. A click leads to the `shareProtocol` setting. */
+export function TraceSubscribersButton() {
   const { run } = useActions();
   const status = useChat((state) => state.status);
-  const seenBy = useChat((state) => state.presence.seenBy);
-  if (seenBy.length === 0) return null;
-  const words = t.header.seenBy(t.and(seenBy.map((key) => authorName(status, key))), seenBy.length);
+  const traceSubscribers = useChat((state) => state.presence.traceSubscribers);
+  if (traceSubscribers.length === 0) return null;
+  const words = t.header.traceSubscribers(
+    t.and(traceSubscribers.map((key) => authorName(status, key))),
+    traceSubscribers.length,
+  );
   return (
     <IconButton className="header-seen" Icon={Eye} label={words} onClick={() => run('settings')} />
   );

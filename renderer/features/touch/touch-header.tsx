@@ -13,7 +13,7 @@ import { MenuItem } from '../../ui/menu-item.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { SeenBy } from '../shell/header-bar.tsx';
+import { TraceSubscribersButton } from '../shell/header-bar.tsx';
 import { HeaderWords } from '../shell/header-words.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 
@@ -49,7 +49,7 @@ export function TouchHeader(props: {
           <HeaderWords health={health} />
         </button>
       </div>
-      <SeenBy />
+      <TraceSubscribersButton />
       <IconButton
         Icon={Search}
         label={t.common.search}

@@ -69,7 +69,7 @@ export const group = {
     invite: 'Einladen',
     showDetails: 'Einzelheiten zeigen',
     hideDetails: 'Einzelheiten ausblenden',
-    seenBy: (names: string, count: number) =>
+    traceSubscribers: (names: string, count: number) =>
       `${names} ${count === 1 ? 'sieht' : 'sehen'}, was dein Computer im Protokoll tut`,
     dismiss: 'Ausblenden',
   },

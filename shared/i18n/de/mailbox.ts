@@ -107,7 +107,7 @@ export const mailbox = {
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
-      pinWelcome: (text) => `„${text}“ für Gäste anheften, wenn ich den Link weitergebe`,
+      pinForGuests: (text) => `„${text}“ für Gäste anheften, wenn ich den Link weitergebe`,
       nextStep: 'Als Nächstes: Nimm die Gruppe mit',
       addPhone: 'Mein Handy hinzufügen und Gäste dort hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',

@@ -72,7 +72,7 @@ export const group = {
     invite: 'Invite',
     showDetails: 'Show details',
     hideDetails: 'Hide details',
-    seenBy: (names: string, count: number) =>
+    traceSubscribers: (names: string, count: number) =>
       `${names} ${count === 1 ? 'sees' : 'see'} how your computer takes part in the protocol`,
     dismiss: 'Dismiss',
   },

@@ -108,7 +108,7 @@ export const mailbox = {
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
-      pinWelcome: (text: string) => `Pin “${text}” for guests when I pass the link on`,
+      pinForGuests: (text: string) => `Pin “${text}” for guests when I pass the link on`,
       nextStep: 'Next: take the group with you',
       addPhone: 'Add my phone, and let guests in from there',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',

@@ -85,7 +85,7 @@ export interface MembershipState {
   /** The leave is complete, and the host has been notified. */
   left: boolean;
   /** Seq, epoch and time of the entry by which this process, as sole voter, added a second one. */
-  guest: { readonly seq: Seq; readonly epoch: Epoch; readonly at: number } | null;
+  revertible: { readonly seq: Seq; readonly epoch: Epoch; readonly at: number } | null;
 }
 
 /** Entry 1 of a new group: its only member is its founder. */
@@ -220,7 +220,11 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
     body: encodeVoters(members),
   });
   if (list.voters.length === 1) {
-    (s.membership as MembershipState).guest = { seq: s.log.last.seq, epoch: role.epoch, at: s.now };
+    (s.membership as MembershipState).revertible = {
+      seq: s.log.last.seq,
+      epoch: role.epoch,
+      at: s.now,
+    };
   }
   trackStatusChange(s);
 }
@@ -256,9 +260,9 @@ function hasMoved({ peers }: ReplicaState, { voters }: VoterSet): boolean {
  * candidate since, so only this process could have committed it, and it has not.
  */
 function staysAway(s: ReplicaState, { seq }: VoterSet): boolean {
-  const { guest } = s.membership;
-  if (guest?.seq !== seq || compareEpochs(s.promisedOther, guest.epoch) > 0) return false;
-  return s.now - guest.at >= s.config.evictAfterMs;
+  const { revertible } = s.membership;
+  if (revertible?.seq !== seq || compareEpochs(s.promisedOther, revertible.epoch) > 0) return false;
+  return s.now - revertible.at >= s.config.evictAfterMs;
 }
 
 function isSelfCurrent(s: ReplicaState, members: readonly Member[]): boolean {

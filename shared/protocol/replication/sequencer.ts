@@ -32,10 +32,12 @@ export function flushAccepts(s: ReplicaState, role: Leading): void {
  * the entry before any other peer gets it (E22).
  */
 function lastSendable(s: ReplicaState, role: Leading): Seq {
-  const { guest } = s.membership;
+  const { revertible } = s.membership;
   const isWriting =
-    guest !== null && compareEpochs(guest.epoch, role.epoch) === 0 && role.ownStored < guest.seq;
-  return isWriting ? guest.seq - 1 : s.log.last.seq;
+    revertible !== null &&
+    compareEpochs(revertible.epoch, role.epoch) === 0 &&
+    role.ownStored < revertible.seq;
+  return isWriting ? revertible.seq - 1 : s.log.last.seq;
 }
 
 interface Recipient {

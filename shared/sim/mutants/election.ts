@@ -331,15 +331,15 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'return s.now - guest.at >= s.config.evictAfterMs;',
-        replace: 'return s.now < guest.at;',
+        find: 'return s.now - revertible.at >= s.config.evictAfterMs;',
+        replace: 'return s.now < revertible.at;',
       },
     ],
     within: null,
   },
   {
     name: 'waits-for-an-id-that-nobody-has',
-    breaks: 'A group of one takes a list back if its guest is here under another id (E14).',
+    breaks: 'A group of one takes a list back if its second voter is here under another id (E14).',
     script: 'membership/guest-takes-another-id.txt',
     edits: [{ file: 'membership/membership.ts', find: 'hasMoved(s, newest) || ', replace: '' }],
     within: null,

@@ -107,7 +107,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/sequencer.ts',
-        find: 'return isWriting ? guest.seq - 1 : s.log.last.seq;',
+        find: 'return isWriting ? revertible.seq - 1 : s.log.last.seq;',
         replace: 'return s.log.last.seq;',
       },
     ],

@@ -97,7 +97,7 @@ function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
       rowGeneration: FIRST_ROW_GENERATION,
       rows: conversation.rows.slice(-ROWS_MAX),
     },
-    presence: { ...presence, typing: [], seenBy: [] },
+    presence: { ...presence, typing: [], traceSubscribers: [] },
   };
 }
 

@@ -16,7 +16,7 @@ import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
 import { deviceStateIn } from '../blob-state.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';

@@ -17,7 +17,7 @@ import { concatBytes } from '../../bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';

@@ -21,7 +21,7 @@ import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';

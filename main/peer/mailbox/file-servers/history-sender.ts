@@ -19,7 +19,7 @@ import { monotonicNow, wallNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { hashOfPart } from './blossom-client.ts';

@@ -17,7 +17,7 @@ import type { MailRoster } from '../mail-roster.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */

@@ -5,7 +5,7 @@ import { wallNow } from '../../clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import { type Rendezvous, rendezvousOf } from '../join-request.ts';
 import type { MailRoster } from '../mail-roster.ts';
-import type { HostParts } from '../../replica-host/parts.ts';
+import type { HostParts } from '../../replica-host/host-parts.ts';
 import { memberTagOf } from './signals.ts';
 
 /** Only this many invites are watched: the newest ones. */

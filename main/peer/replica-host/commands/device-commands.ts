@@ -23,7 +23,7 @@ import {
   type InviteLimits,
   ticketOf,
 } from '../../keys/invite.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
 import { badCommandAsync, CLOSED_BEFORE_STORED } from './command-errors.ts';
 

@@ -6,7 +6,7 @@
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../../shared/record/device-deletion.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 
 /** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;

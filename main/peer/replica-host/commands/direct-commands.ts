@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../bytes.ts';
 import { createAlias } from '../../keys/alias.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
 import { CLOSED_BEFORE_STORED, badCommand } from './command-errors.ts';
 

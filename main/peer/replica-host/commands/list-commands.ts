@@ -19,7 +19,7 @@ import {
   PICK,
 } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import { badCommand } from './command-errors.ts';
 import type { ListDirectory, ListResult } from './list-directory.ts';
 import type { OwnAdditions } from './own-additions.ts';

@@ -23,7 +23,7 @@ import {
 import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 
 export type ListDirectoryDeps = Pick<HostParts, 'group' | 'history' | 'status'>;
 

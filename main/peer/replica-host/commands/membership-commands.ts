@@ -35,7 +35,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import {
   badCommandAsync,
   CLOSED_BEFORE_STORED,

@@ -49,7 +49,7 @@ import {
 import { RECORD_OVERHEAD_MAX } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListDirectory } from './list-directory.ts';
 import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';

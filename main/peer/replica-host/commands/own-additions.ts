@@ -17,7 +17,7 @@ import { DELETION, DEVICE_DELETION } from '../../../../shared/record/record-type
 import { encodeDeletion, isAddition } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 import { badCommand } from './command-errors.ts';
 

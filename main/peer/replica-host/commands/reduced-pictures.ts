@@ -11,7 +11,7 @@ import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../clock.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */

@@ -29,7 +29,7 @@ import {
 } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
-import type { HostParts } from '../parts.ts';
+import type { HostParts } from '../host-parts.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import { badCommandAsync, badCommand } from './command-errors.ts';
 

@@ -146,7 +146,7 @@ export class AccessEnforcer {
   }
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
-  disconnectImpostors(): void {
+  disconnectUnconfirmed(): void {
     const { group, members } = this.#deps;
     const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;

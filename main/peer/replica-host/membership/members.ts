@@ -24,7 +24,7 @@ import { AliasDirectory } from '../../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../../shared/record/group-profile.ts';
 import { FEATURES, RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { isControlRecord, recordTypeOf } from '../../../../shared/record/record.ts';
-import { Topics } from '../../../../shared/record/topic-directory.ts';
+import { TopicDirectory } from '../../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { Outbox } from '../commands/outbox.ts';
 import type { PeerNetwork } from '../runtime/network.ts';
@@ -48,7 +48,7 @@ export class Members {
   readonly aliases = new AliasDirectory();
   readonly #deps: MembersDeps;
   readonly #profile: GroupProfile;
-  readonly #topics: Topics;
+  readonly #topics: TopicDirectory;
   readonly #connected = new Map<PeerId, PeerKey>();
   /** For each connected member, the peers that its last heartbeat reported as reachable. */
   readonly #reachableVia = new Map<PeerId, readonly PeerId[]>();
@@ -64,7 +64,7 @@ export class Members {
     this.#deps = deps;
     this.#features.set(deps.group.self, recordFeaturesIn(deps.features));
     this.#profile = new GroupProfile(deps.group.isSigned, () => deps.group.roster);
-    this.#topics = new Topics(deps.group.isSigned);
+    this.#topics = new TopicDirectory(deps.group.isSigned);
     this.mail = new MailDirectory({ isSigned: deps.group.isSigned, verify: verifySignature });
     this.blobs = new BlobDirectory(deps.group.isSigned);
     this.push = new PushDirectory(deps.group.isSigned);

@@ -1,4 +1,4 @@
-/** The layer of a peer's components above group-parts.ts. */
+/** The dependencies of commands and features. base-parts.ts explains the layers. */
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from './group-parts.ts';
 import type { AccessEnforcer } from './membership/access-enforcer.ts';
