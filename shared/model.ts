@@ -356,6 +356,7 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly anywhere: Reachability;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;
+  /** The connections through the DHT or a relay. The JSON interface fixes the name of this field. */
   readonly farLinks: readonly IndirectConnection[];
 }
 

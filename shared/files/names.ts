@@ -2,7 +2,7 @@
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { truncateToBytes } from '../markup/truncate.ts';
 
-/** The limit of common file systems. */
+/** The longest file name that common file systems allow, in UTF-8 bytes. */
 const NAME_BYTES_MAX = 255;
 
 /**

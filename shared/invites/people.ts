@@ -3,7 +3,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { sanitizeLine } from '../sanitize-line.ts';
 
 export interface InvitePeople {
-  /** All people in the group, at least two. */
+  /** The number of people in the group, at least two. */
   readonly count: number;
   /** The first names of some of them, at least one. Untrusted text. */
   readonly names: readonly string[];

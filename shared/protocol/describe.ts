@@ -242,7 +242,7 @@ export function describeEvent(event: CoreEvent, nameOf: NameOf = shortId): strin
       return `detached ${event.messages.map(({ id }) => nameOf(id)).join(' ')}`;
     case 'progress':
       return `progress ${event.at} of ${event.target}`;
-    case 'listed':
+    case 'became-voter':
     case 'left':
       return event.kind;
     case 'join-refused':

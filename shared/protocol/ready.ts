@@ -182,7 +182,7 @@ export type CoreEvent =
   | { readonly kind: 'detached'; readonly messages: readonly Message[] }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** This peer is in a final voter set for the first time ever. */
-  | { readonly kind: 'listed' }
+  | { readonly kind: 'became-voter' }
   /** The leader reported that this peer's id is bound to another key; fatal while joining. */
   | { readonly kind: 'join-refused'; readonly code: 'ID_TAKEN' }
   /** `peer`'s history differs from ours at final number `seq`. */

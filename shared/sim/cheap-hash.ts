@@ -25,7 +25,7 @@ export function cheapChainHash(length: number): ChainHash {
   };
 }
 
-/** Hash 0 of a group for {@link cheapChainHash}. */
+/** The genesis hash of a group for {@link cheapChainHash}. */
 export function cheapGroupHash(length: number, group: number): Uint8Array {
   return fromWords(length, mix(0x1234_5678, group), mix(0x0bad_cafe, group));
 }

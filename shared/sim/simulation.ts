@@ -358,7 +358,7 @@ export class Simulation extends SimCluster {
         this.mailbox?.onDetached(host, event.messages);
         break;
       case 'mailed':
-      case 'listed':
+      case 'became-voter':
       case 'progress':
         break;
     }

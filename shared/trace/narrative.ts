@@ -67,7 +67,7 @@ export type NarrativeContent =
     }
   | { readonly kind: 'joined' | 'began' | 'froze' | 'thawed'; readonly peer: PeerId }
   /** A new voter set is final. */
-  | { readonly kind: 'listed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
+  | { readonly kind: 'voters-changed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
   | { readonly kind: 'split'; readonly sides: readonly (readonly PeerId[])[] }
   /** A fault is injected into one direction of a connection, or removed. */
   | {
@@ -300,7 +300,7 @@ export class Narrator {
     this.#final = Math.max(this.#final, seq);
     for (const { content } of cells) {
       if (content.kind !== 'voters') continue;
-      this.#add({ at, kind: 'listed', peer, voters: content.voters });
+      this.#add({ at, kind: 'voters-changed', peer, voters: content.voters });
     }
     const messages = messagesIn(cells);
     if (messages.length === 0) return;

@@ -213,7 +213,7 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     }
     case 'joined':
       return `${name} kommt mit leerem Log in die Gruppe.`;
-    case 'listed':
+    case 'voters-changed':
       return `Eine neue Liste ist endgültig. Jetzt stimmen ab: ${people(happening.voters, nameOf)}.`;
     case 'began':
       return `${name} startet wieder, mit allem, was auf der Platte ist.`;

@@ -209,7 +209,7 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     }
     case 'joined':
       return `${name} joins the group, with an empty log.`;
-    case 'listed':
+    case 'voters-changed':
       return `A new list is final. These vote now: ${people(happening.voters, nameOf)}.`;
     case 'began':
       return `${name} starts again, with everything that is on its disk.`;

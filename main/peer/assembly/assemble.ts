@@ -57,7 +57,7 @@ import { Startup } from './startup.ts';
 
 export interface PeerInputs {
   readonly options: PeerOptions;
-  readonly checked: CheckedOptions;
+  readonly checkedOptions: CheckedOptions;
   readonly metadata: FolderMetadata;
   /** Must be open. The peer takes ownership, and closes it. */
   readonly store: LogStore;
@@ -72,13 +72,13 @@ export interface AssembledPeer extends FeatureParts {
 
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
-  const { checked, onEvent, options, store } = inputs;
+  const { checkedOptions, onEvent, options, store } = inputs;
   const { data: folder, holdCatchUp, log, presence } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
   const inviteStore = options.inviteStore ?? openInviteStore();
-  const invite = new InviteCredentials(identity, checked, inviteStore);
+  const invite = new InviteCredentials(identity, checkedOptions, inviteStore);
 
   // The replica's driver
   const lifecycle: Lifecycle = new Lifecycle(log, {
@@ -98,7 +98,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
-    isEnding: () => lifecycle.isEnding,
+    rejectsCommands: () => lifecycle.rejectsCommands,
     onQueued: () => core.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
@@ -111,7 +111,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onRejected: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
   });
   const base: BaseParts = {
-    checked,
+    checkedOptions,
     core,
     identity,
     lifecycle,
@@ -169,7 +169,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     options,
     connections: () => network.connections,
     emit: lifecycle.emit,
-    isOver: () => lifecycle.isOver,
+    isStopping: () => lifecycle.isClosingOrFailed,
     isSigned: group.isSigned,
     isLearner: (key) => members.isLearner(key),
     isOwnDevice: (key) => group.isSelf(key),
@@ -185,8 +185,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     files,
     recent,
     recentSource,
-    clocks: new ClockMonitor(groupParts),
-    diagnostics: new Diagnostics({ ...groupParts, seeds: checked.seeds }),
+    clockMonitor: new ClockMonitor(groupParts),
+    diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
     forkOffers: new ForkOffers(groupParts),
     refusals: new Refusals({ ...groupParts, invite }),
   };
@@ -208,10 +208,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     folder,
     greetings,
     presence,
-    invite: checked.invite,
+    invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
-    onReadMark: (who, readTo) => push.onReceipt(who, readTo),
+    onReadReceipt: (who, readTo) => push.onReadReceipt(who, readTo),
     openRinging: (ringingHost) => push.openRinging(ringingHost),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;

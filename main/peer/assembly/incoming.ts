@@ -19,7 +19,7 @@ export interface IncomingDeps extends FeatureParts {
 }
 
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
-  const { clocks, core, files, forkOffers, members, network, recent, startup, status } = deps;
+  const { clockMonitor, core, files, forkOffers, members, network, recent, startup, status } = deps;
   return {
     groupLearned: (group: Group) => void startup.join(group),
     connected: (peer, features) => {
@@ -27,7 +27,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       files.onConnected(peer);
       recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
-      clocks.sendTime(peer.id);
+      clockMonitor.sendTime(peer.id);
       const seq = deps.options.presence?.readTo() ?? 0;
       const pending = deps.options.presence?.pendingReads?.();
       if (seq > 0 || pending !== undefined)
@@ -36,10 +36,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     disconnected: (peer, refused) => {
       const key = members.onDisconnected(peer);
       files.onDisconnected(peer);
-      recent.disconnected(peer);
+      recent.onDisconnected(peer);
       if (key !== null) {
         forkOffers.onDisconnected(key);
-        clocks.disconnected(key);
+        clockMonitor.onDisconnected(key);
       }
       core.input({ kind: 'link-down', peer, refused });
     },
@@ -110,8 +110,8 @@ function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: Protoco
 }
 
 function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
-  if (presence.kind === 'has-read') deps.push.onReceipt(from, presence.seq);
-  if (presence.kind === 'clock') deps.clocks.receiveTime(from, presence.at);
+  if (presence.kind === 'has-read') deps.push.onReadReceipt(from, presence.seq);
+  if (presence.kind === 'clock') deps.clockMonitor.receiveTime(from, presence.at);
   else if (!deps.diagnostics.handlePresence(from, presence))
     deps.options.presence?.onPresence(from, presence);
 }

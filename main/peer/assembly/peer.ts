@@ -65,7 +65,7 @@ export async function openPeer(
   // Assigned before the startup, during which the store may fail.
   peer = assemble({
     options,
-    checked: checked.value,
+    checkedOptions: checked.value,
     metadata: metadata.value,
     store: store.value,
     onEvent,
@@ -127,7 +127,7 @@ function publicApiOf(parts: AssembledPeer) {
 
     /** The measured clock offsets of the members. */
     get clocks(): Clocks {
-      return parts.clocks.clocks;
+      return parts.clockMonitor.clocks;
     },
 
     status(): PeerStatus {

@@ -22,8 +22,8 @@ export class ReadyDispatcher {
 
   /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
   apply({ committed, events, status: changed }: Ready): void {
-    const { access, clocks, forkOffers, lifecycle, members, options, status } = this.#deps;
-    clocks.tick();
+    const { access, clockMonitor, forkOffers, lifecycle, members, options, status } = this.#deps;
+    clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
     for (const entry of committed) this.#applyFinal(entry, 'live');
@@ -38,7 +38,7 @@ export class ReadyDispatcher {
     members.resetVoterBackoff();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.emitIfDue();
-    if (committed.length > 0 && !lifecycle.isOver) options.onFinal?.(committed);
+    if (committed.length > 0 && !lifecycle.isClosingOrFailed) options.onFinal?.(committed);
     status.flush(changed);
   }
 
@@ -153,7 +153,7 @@ export class ReadyDispatcher {
       case 'progress':
         lifecycle.emit({ kind: 'progress', at: event.at, target: event.target });
         return;
-      case 'listed':
+      case 'became-voter':
         return;
       case 'join-refused':
         if (!group.isBound)

@@ -47,7 +47,7 @@ export class Startup {
 
   async start(): Promise<Result<null, PeerError>> {
     const {
-      checked,
+      checkedOptions,
       dispatcher,
       files,
       group,
@@ -68,7 +68,7 @@ export class Startup {
     if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await dispatcher.replay(durable);
-    if (lifecycle.isOver) return ok(null);
+    if (lifecycle.isClosingOrFailed) return ok(null);
     if (members.departed.has(group.self) && options.staysReadable !== true)
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
@@ -80,7 +80,7 @@ export class Startup {
     const { current } = group;
     if (current === null) {
       // The inviter's address may have changed. This peer need not be announced yet.
-      if (checked.invite !== null) network.discover(checked.invite.group, null);
+      if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.group, null);
     } else if (isFounder) {
       await this.#foundGroup(current);
     } else if (durable !== null) {
@@ -110,7 +110,7 @@ export class Startup {
     group.credentials(learned.id);
     const closed = network.close();
     await Promise.all([closed, this.join(learned)]);
-    const listening = lifecycle.isOver ? ok(null) : await network.listen();
+    const listening = lifecycle.isClosingOrFailed ? ok(null) : await network.listen();
     if (!listening.ok) lifecycle.fail(listening.error);
     // The welcome mail carries a receipt that acknowledges the greetings (the messages sent with the join request). A receipt applies
     // only to messages that are already durable on this peer, so wait for that first.
@@ -119,8 +119,8 @@ export class Startup {
 
   /** True in a fresh folder without an invite, a code, or a seed other than this peer's own address. */
   #isFounder(): boolean {
-    const { checked, group, metadata } = this.#deps;
-    const { code, invite, seeds } = checked;
+    const { checkedOptions, group, metadata } = this.#deps;
+    const { code, invite, seeds } = checkedOptions;
     if (group.current !== null || invite !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
@@ -161,17 +161,17 @@ export class Startup {
 
   /** Starts the replica and opens the outbox. */
   #startReplica(group: Group, durable: DurableState): void {
-    const { access, checked, core, identity, lifecycle, metadata, network, nonce, outbox } =
+    const { access, checkedOptions, core, identity, lifecycle, metadata, network, nonce, outbox } =
       this.#deps;
     // The peer or its store may have failed during the startup.
-    if (lifecycle.isOver) return;
+    if (lifecycle.isClosingOrFailed) return;
     const self = network.member;
     core.start(
       new Replica({
         self,
         nonce,
         seed: createNonce(),
-        config: checked.config,
+        config: checkedOptions.config,
         chainHash,
         isLearner: this.#deps.options.learner === true,
         awaitsMail: this.#awaitsMail,

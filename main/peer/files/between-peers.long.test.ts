@@ -42,7 +42,7 @@ afterEach(async () => {
   rmSync(root, { recursive: true, maxRetries: 3 });
 });
 
-function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileSharing {
+function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): FileSharing {
   const sendFrame = (to: number, _: number, content: Uint8Array): void => {
     const copy = Uint8Array.from(content);
     const frame = decodeFileFrame(copy) as FileFrame;
@@ -62,7 +62,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isOver: false }): FileS
   return new FileSharing({
     isTrusted: () => true,
     connections: () => links,
-    isOver: () => life.isOver,
+    isStopping: () => life.isStopping,
     isLearner: (key: string) => key === keyOf(LEARNER),
     isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
@@ -287,7 +287,7 @@ describe('startup', () => {
     await start(1);
     const { pathAt } = await send(1, 10);
     await stop(1);
-    await filesOf(1, undefined, { isOver: true }).load([]);
+    await filesOf(1, undefined, { isStopping: true }).load([]);
     expect(statSync(pathAt(1)).size).toBe(10);
   });
 });

@@ -81,7 +81,7 @@ function filesIn({
   const files = new FileSharing({
     isTrusted: () => !areNewcomers,
     connections: () => links,
-    isOver: () => false,
+    isStopping: () => false,
     self: keyOf(self),
     isSigned: () => isSigned,
     options: { data, quota },

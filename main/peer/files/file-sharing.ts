@@ -59,7 +59,7 @@ export interface FileSharingDeps {
   readonly connections: () => ConnectionManager | null;
   readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
-  readonly isOver: () => boolean;
+  readonly isStopping: () => boolean;
   readonly isSigned: IsSigned;
   /**
    * A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish.
@@ -141,7 +141,7 @@ export class FileSharing implements QuotaTenant {
     // The reads also end early if the log store has failed or closed. The index is then incomplete, and opening the blob
     // store would remove every file that it lacks.
     await yieldToEventLoop();
-    if (this.#isOver) return;
+    if (this.#isStopping) return;
     this.#index.replacePictures(this.#pictures);
     const folder = files.join(this.#deps.options.data, BLOB_FOLDER);
     const sizesOf = (digest: string): readonly number[] =>
@@ -151,7 +151,7 @@ export class FileSharing implements QuotaTenant {
     // Signatures are checked only for files that are still missing.
     const missing = recent.filter(({ digest }) => blobs.holding(digest)?.isWhole !== true);
     await this.#inSlices(missing, (record) => this.#index.enableAutoDownload(record));
-    if (this.#isOver) {
+    if (this.#isStopping) {
       blobs.close();
       return;
     }
@@ -179,12 +179,12 @@ export class FileSharing implements QuotaTenant {
     );
   }
 
-  get #isOver(): boolean {
-    return this.#isClosed || this.#deps.isOver();
+  get #isStopping(): boolean {
+    return this.#isClosed || this.#deps.isStopping();
   }
 
   async #inSlices<Item>(items: readonly Item[], work: (item: Item) => void): Promise<void> {
-    for (let at = 0; at < items.length && !this.#isOver; at += RECORDS_AT_ONCE) {
+    for (let at = 0; at < items.length && !this.#isStopping; at += RECORDS_AT_ONCE) {
       for (const item of items.slice(at, at + RECORDS_AT_ONCE)) work(item);
       await yieldToEventLoop();
     }

@@ -92,7 +92,7 @@ export class PeerEventHandler implements GroupOpenerListener {
       pendingReads: () => session.presences.pendingReads,
       localReadMark: () => session.settings?.readTo ?? 0,
       onPresence: (who, frame) => {
-        if (frame.kind === 'has-read') session.readMarkSync.onReceipt(who, frame.seq);
+        if (frame.kind === 'has-read') session.readMarkSync.onReadReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
           session.traceSharing.receive(who, frame);
         else session.presences.receive(who, frame);

@@ -57,7 +57,7 @@ export interface MailServiceDeps
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: Group) => Promise<void>;
   /** Called with the read mark in a member's receipt. */
-  readonly onReadMark: (who: PeerKey, readTo: Seq) => void;
+  readonly onReadReceipt: (who: PeerKey, readTo: Seq) => void;
 }
 
 export interface MailServiceOwner {
@@ -199,7 +199,7 @@ export class MailService {
 
   #onLetter(letter: Letter, isNewest: boolean, postedAt: number): void {
     const [from, seq] = [letter.sender.key, letter.receipt.readTo];
-    if (isNewest) this.#deps.onReadMark(from, seq);
+    if (isNewest) this.#deps.onReadReceipt(from, seq);
     const { pendingReads: pending } = letter;
     const hasReadMark = seq > 0 || pending !== undefined;
     if (isNewest) this.#deps.presence?.onLetter?.(from, postedAt, hasReadMark);

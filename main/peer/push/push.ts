@@ -44,7 +44,7 @@ export class Push {
   }
 
   /** Takes a member's read receipt. */
-  onReceipt(who: PeerKey, readTo: Seq): void {
+  onReadReceipt(who: PeerKey, readTo: Seq): void {
     this.#readMarks.set(who, Math.max(readTo, this.#readMarks.get(who) ?? 0));
   }
 

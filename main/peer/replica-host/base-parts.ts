@@ -13,7 +13,7 @@ import type { Lifecycle } from './runtime/lifecycle.ts';
 
 /** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
 export interface BaseParts {
-  readonly checked: CheckedOptions;
+  readonly checkedOptions: CheckedOptions;
   readonly core: CoreRunner;
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;

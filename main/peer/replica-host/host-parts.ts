@@ -12,7 +12,7 @@ import type { Refusals } from './runtime/refusals.ts';
 /** Adds what reacts to the log and the connections. Commands and features build on this layer. */
 export interface HostParts extends GroupParts {
   readonly access: AccessEnforcer;
-  readonly clocks: ClockMonitor;
+  readonly clockMonitor: ClockMonitor;
   readonly diagnostics: Diagnostics;
   readonly files: FileSharing;
   readonly forkOffers: ForkOffers;

@@ -1,7 +1,7 @@
 /**
  * The message composer. Enter sends and Shift+Enter inserts a line break; in touch mode the button and Mod+Enter
  * send. Sending is never blocked: a message that cannot become final yet is still accepted, and the status line says why
- * it is pending. A text stays visible until the peer accepts it; a refused text returns to the input.
+ * it is pending. A text stays visible until the peer accepts it; a rejected text returns to the input.
  */
 import { Hourglass, SendHorizontal, Smile, X } from 'lucide-react';
 import {

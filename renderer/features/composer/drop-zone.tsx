@@ -24,9 +24,9 @@ interface Over {
 export function DropZone() {
   const [over, setOver] = useState<Over | null>(null);
   const group = useChat(({ app }) => over?.listed ?? app.selected);
-  const refusal = useChat((state) => refusalIn(state, group));
+  const rejection = useChat((state) => rejectionIn(state, group));
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
-  const isTaken = refusal === null;
+  const acceptsFiles = rejection === null;
   const { attachFiles, endSelection, report, selectGroup } = useActions();
   const isOwn = useOwnDrag();
   useListener(window, 'dragover', (event) => {
@@ -35,7 +35,7 @@ export function DropZone() {
     const hasFiles = transfer.types.includes('Files');
     if (!hasFiles && isField(event.target)) return;
     event.preventDefault();
-    transfer.dropEffect = isTaken ? 'copy' : 'none';
+    transfer.dropEffect = acceptsFiles ? 'copy' : 'none';
     if (hasFiles) setOver({ listed: groupBelow(event.target) });
   });
   // `relatedTarget` is null once the pointer has left the window.
@@ -52,7 +52,7 @@ export function DropZone() {
       return;
     }
     event.preventDefault();
-    if (group === null || !isTaken) return;
+    if (group === null || !acceptsFiles) return;
     const { files, hasFolder } = droppedFilesIn(transfer);
     if (hasFolder) report(t.files.noFolders);
     else if (files.length === 0) report(t.files.noFile);
@@ -64,7 +64,7 @@ export function DropZone() {
   // Files are attached to the draft even if they are pasted into the search or a dialog.
   useListener(window, 'paste', (event) => {
     const clipboard = event.clipboardData;
-    if (clipboard === null || event.defaultPrevented || !isTaken) return;
+    if (clipboard === null || event.defaultPrevented || !acceptsFiles) return;
     const { files, hasFolder } = pastedFilesIn(clipboard);
     if (files.length === 0 && !hasFolder) return;
     event.preventDefault();
@@ -73,17 +73,17 @@ export function DropZone() {
   });
 
   if (over === null) return null;
-  const Sign = isTaken ? Upload : Ban;
+  const Sign = acceptsFiles ? Upload : Ban;
   return (
-    <div className="drop-zone" data-refused={!isTaken}>
+    <div className="drop-zone" data-refused={!acceptsFiles}>
       <Sign size={32} aria-hidden />
-      <p>{refusal ?? t.files.dropFor(sanitizeLine(title))}</p>
+      <p>{rejection ?? t.files.dropFor(sanitizeLine(title))}</p>
     </div>
   );
 }
 
 /** Why a group cannot accept files now; null if it can. */
-function refusalIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
+function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
   const group = app.groups.find((one) => one.ref === ref);
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;

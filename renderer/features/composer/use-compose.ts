@@ -1,6 +1,6 @@
 /**
  * The composer's text and its submission. New text is saved as the topic's draft; the text of an edit temporarily
- * replaces it and is not saved as that draft. A text stays visible until the peer accepts it; a refused text returns to
+ * replaces it and is not saved as that draft. A text stays visible until the peer accepts it; a rejected text returns to
  * the input.
  */
 import { useEffect, useRef, useState } from 'react';
@@ -100,7 +100,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   const [submitted, setSubmitted] = useState<readonly SubmittedText[]>([]);
   const lastKey = useRef(0);
   const mounted = useMounted();
-  /** Refused texts that were restored at the start of the input. */
+  /** Rejected texts that were restored at the start of the input. */
   const restored = useRef('');
 
   function change(next: string): void {
@@ -109,11 +109,11 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     updateText(next);
   }
 
-  /** The user can type during a send, so refused texts are restored in order, above the newly typed text. */
-  function restore(refused: string): void {
+  /** The user can type during a send, so rejected texts are restored in order, above the newly typed text. */
+  function restore(rejected: string): void {
     const before = restored.current;
     const typedSince = latest.current.slice(before.length).replace(/^\n/, '');
-    restored.current = joinLines(before, refused);
+    restored.current = joinLines(before, rejected);
     updateText(joinLines(restored.current, typedSince));
   }
 

@@ -48,12 +48,12 @@ export function createSelectionActions(
 ): SelectionActions {
   const change = (selection: MessageSelection | null): void =>
     apply({ kind: 'selection-changed', selection });
-  const refuse = (): void => report(t.choice.most(SELECTION_MAX));
+  const reportLimit = (): void => report(t.choice.most(SELECTION_MAX));
 
   function add(messages: readonly MessageId[], last: MessageId): void {
     const chosen = selectedMessages(store.getState()).map(({ id }) => id);
     const all = new Set([...chosen, ...messages]);
-    if (all.size > SELECTION_MAX) refuse();
+    if (all.size > SELECTION_MAX) reportLimit();
     else change({ messages: all, last });
   }
 
@@ -69,7 +69,7 @@ export function createSelectionActions(
       return;
     }
     if (to - from >= ROWS_MAX) {
-      refuse();
+      reportLimit();
       return;
     }
     if (rowsBetween(conversation, { from, to }) === null) {

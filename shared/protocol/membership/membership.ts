@@ -558,7 +558,7 @@ export function onNewestVoterSetFinal(s: ReplicaState): void {
     if (s.isLearner) sendHeartbeatsSoon(s);
     if (membership.bound) return;
     membership.bound = true;
-    emit(s, { kind: 'listed' });
+    emit(s, { kind: 'became-voter' });
   } else if (membership.leaving) {
     membership.droppedBy ??= newestVoterSet(s);
     sendHeartbeatsSoon(s);

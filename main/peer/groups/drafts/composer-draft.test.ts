@@ -4,7 +4,7 @@ import type { SendOutcome } from '../../../../shared/model.ts';
 import { err, ok } from '../../../../shared/result.ts';
 import { ComposerDraft } from './composer-draft.ts';
 
-const refusal = err({ code: 'NOT_READY', message: 'closing', fatal: false } as const);
+const rejection = err({ code: 'NOT_READY', message: 'closing', fatal: false } as const);
 
 let stored: string;
 let unsent: ComposerDraft;
@@ -53,12 +53,12 @@ test('several submitted texts are stored in order, before what was typed since',
   expect(stored).toBe('three');
 });
 
-test('refused texts return to the composer in order', async () => {
+test('rejected texts return to the composer in order', async () => {
   const first = send('one');
   const second = send('two');
   unsent.setText('and more');
-  await first(refusal);
-  await second(refusal);
+  await first(rejection);
+  await second(rejection);
   expect([unsent.text(), stored]).toEqual(['one\ntwo\nand more', 'one\ntwo\nand more']);
   unsent.setText('as the composer has them');
   expect(stored).toBe('as the composer has them');

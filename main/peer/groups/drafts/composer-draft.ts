@@ -1,6 +1,6 @@
 /**
  * The draft of one topic: the composer's text, plus submitted messages that the peer has not accepted (stored durably) yet. Both are
- * persisted, so that they reappear in the composer after a crash or quit. An accepted message is removed from the draft; a refused one
+ * persisted, so that they reappear in the composer after a crash or quit. An accepted message is removed from the draft; a rejected one
  * returns to the composer.
  */
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
@@ -13,8 +13,8 @@ export class ComposerDraft {
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;
   readonly #inFlight: string[] = [];
-  /** Refused texts that the composer does not show yet, in order. */
-  #refused: readonly string[] = [];
+  /** Rejected texts that the composer does not show yet, in order. */
+  #rejected: readonly string[] = [];
   #text: string;
 
   constructor(
@@ -30,19 +30,19 @@ export class ComposerDraft {
 
   /** The text that the composer should show. */
   text(): string {
-    return joinLines([...this.#refused, this.#text]);
+    return joinLines([...this.#rejected, this.#text]);
   }
 
   /** Records the composer's current text. */
   setText(text: string): void {
-    this.#refused = [];
+    this.#rejected = [];
     this.#text = text;
     this.#save();
   }
 
   /** Returns an unsent text to the composer, above its current text. */
   restoreUnsent(text: string): void {
-    this.#refused = [...this.#refused, text];
+    this.#rejected = [...this.#rejected, text];
     this.#save();
   }
 
@@ -55,7 +55,7 @@ export class ComposerDraft {
     this.#save();
     const known = await outcome;
     this.#inFlight.splice(this.#inFlight.indexOf(text), 1);
-    if (!known.ok) this.#refused = [...this.#refused, text];
+    if (!known.ok) this.#rejected = [...this.#rejected, text];
     this.#save();
     return known;
   }

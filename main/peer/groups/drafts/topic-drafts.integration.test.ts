@@ -123,7 +123,7 @@ test.each([
   },
 );
 
-test('a refused text returns to the draft in which it was typed', async () => {
+test('a rejected text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));

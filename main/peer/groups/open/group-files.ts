@@ -26,7 +26,7 @@ export class GroupFiles implements FileHandlers {
   async beginFileImport({ size }: GroupArgs<'beginFileImport'>): Promise<Result<null, PeerError>> {
     await this.discardFileImport();
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
-    return refusingOnError(async () => {
+    return catchingDiskErrors(async () => {
       const { files } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
       this.#import = await files.startImport();
@@ -35,7 +35,7 @@ export class GroupFiles implements FileHandlers {
   }
 
   appendToFileImport({ bytes }: GroupArgs<'appendToFileImport'>): Promise<Result<null, PeerError>> {
-    return refusingOnError(async () => {
+    return catchingDiskErrors(async () => {
       const isTaken = await this.#import?.add(bytes);
       if (isTaken === true) return ok(null);
       await this.discardFileImport();
@@ -58,7 +58,7 @@ export class GroupFiles implements FileHandlers {
     topic,
     ...attachment
   }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
-    return refusingOnError(async () => {
+    return catchingDiskErrors(async () => {
       const fileImport = this.#import;
       this.#import = null;
       if (fileImport === null) return notReady(t.files.notTaken);
@@ -117,7 +117,7 @@ export class GroupFiles implements FileHandlers {
     file: CompleteFile,
     text: string,
   ): Promise<Answer<'forwardFile'>> {
-    return refusingOnError(async () => {
+    return catchingDiskErrors(async () => {
       const { files, messages } = await this.#peer.whenRunning();
       if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
       const fileImport = await files.startImport();
@@ -135,7 +135,7 @@ export class GroupFiles implements FileHandlers {
 
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
   createTemporaryCopy(message: MessageId, name: string): Promise<Result<string, PeerError>> {
-    return refusingOnError(async () => {
+    return catchingDiskErrors(async () => {
       const files = await this.#files();
       const { size } = files.stateOf(message) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
@@ -154,8 +154,8 @@ export class GroupFiles implements FileHandlers {
   }
 }
 
-/** Converts a disk error into a refusal. */
-async function refusingOnError<Value>(
+/** Converts a disk error into a rejection. */
+async function catchingDiskErrors<Value>(
   work: () => Promise<Result<Value, PeerError>>,
 ): Promise<Result<Value, PeerError>> {
   try {

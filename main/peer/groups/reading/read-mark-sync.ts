@@ -69,7 +69,7 @@ export class ReadMarkSync {
   }
 
   /** Handles a read receipt. Those of other people are ignored. */
-  onReceipt(who: PeerKey, readTo: Seq): void {
+  onReadReceipt(who: PeerKey, readTo: Seq): void {
     if (!this.#ownDevices.has(who)) return;
     const device = this.#connected.get(who);
     if (device !== undefined) device.knows = Math.max(device.knows, readTo);

@@ -10,7 +10,7 @@ import type { WriteFault, WriteLimiter } from './write-limiter.ts';
 
 const RECONNECT_MS = 1_000;
 const RECONNECT_MS_MAX = 300_000;
-/** A session that lasted this long resets the backoff. */
+/** A relay session that lasted this long resets the backoff. */
 const STABLE_MS = 60_000;
 /** A relay that floods or forges starts with the backoff of this many failures. */
 const ABUSE_FAILURES = 6;

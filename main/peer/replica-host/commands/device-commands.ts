@@ -110,7 +110,7 @@ export class DeviceCommands {
 
   /**
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
-   * durable, or with the refusal; the `accepted` event carries the `correlationId`.
+   * durable, or with the rejection; the `accepted` event carries the `correlationId`.
    */
   retire({ device, isLost = false }: Retiring, correlationId?: unknown): Promise<SendOutcome> {
     const { core, group, outbox, status } = this.#deps;

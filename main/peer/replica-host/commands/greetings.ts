@@ -88,7 +88,7 @@ export class Greetings {
       });
   }
 
-  /** Resolves once the submitted greetings are durable and have left the host's store, or are refused. */
+  /** Resolves once the submitted greetings are durable and have left the host's store, or are rejected. */
   async whenStored(): Promise<void> {
     await this.#stored;
   }

@@ -59,7 +59,7 @@ const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited
 
 export type MembershipCommandsDeps = Pick<
   HostParts,
-  'clocks' | 'core' | 'group' | 'identity' | 'members' | 'network' | 'outbox' | 'status'
+  'clockMonitor' | 'core' | 'group' | 'identity' | 'members' | 'network' | 'outbox' | 'status'
 >;
 
 interface Removal {
@@ -77,13 +77,13 @@ export class MembershipCommands implements MembershipHandlers {
 
   /** Resolves once the invite's record is durable, or with the rejection. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
-    const { clocks, group, identity, network, outbox } = this.#deps;
+    const { clockMonitor, group, identity, network, outbox } = this.#deps;
     if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
     if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
       return err(CLOSED_BEFORE_STORED);
-    clocks.check();
+    clockMonitor.check();
     const view = this.invites().find(({ key }) => key === invite.key);
     return view === undefined ? err(STILL_JOINING) : ok(view);
   }

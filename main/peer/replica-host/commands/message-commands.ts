@@ -102,9 +102,9 @@ export class MessageCommands implements MessageHandlers {
 
   /** Like {@link sendText}, for a stream of texts: no promise, but an `accepted` or an `error` event with `correlationId`. */
   enqueueText({ replyTo, text, topic }: NewText, correlationId?: unknown): void {
-    const checked = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
-    if (checked.ok) this.#deps.outbox.enqueue(checked.value, { correlationId, settle: null });
-    else this.#deps.lifecycle.emit({ kind: 'error', error: checked.error, correlationId });
+    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
+    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, { correlationId, settle: null });
+    else this.#deps.lifecycle.emit({ kind: 'error', error: encoded.error, correlationId });
   }
 
   /** Sends a list; the text is its question. */
@@ -126,15 +126,15 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** A message's topic is a separate record that precedes it. Enqueues that record if the message is valid. */
-  #enqueueTopicAssignmentFor(checked: EncodeResult, topic: MessageContext['topic']): EncodeResult {
-    const assigned = checked.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : checked;
-    return assigned.ok ? checked : assigned;
+  #enqueueTopicAssignmentFor(encoded: EncodeResult, topic: MessageContext['topic']): EncodeResult {
+    const assigned = encoded.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : encoded;
+    return assigned.ok ? encoded : assigned;
   }
 
-  #send(checked: EncodeResult, correlationId?: unknown): Promise<SendOutcome> {
-    return checked.ok
-      ? this.#deps.outbox.send(checked.value.type, checked.value.content, correlationId)
-      : Promise.resolve(checked);
+  #send(encoded: EncodeResult, correlationId?: unknown): Promise<SendOutcome> {
+    return encoded.ok
+      ? this.#deps.outbox.send(encoded.value.type, encoded.value.content, correlationId)
+      : Promise.resolve(encoded);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
@@ -143,9 +143,9 @@ export class MessageCommands implements MessageHandlers {
     caption: FileCaption,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    const checked = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
-    if (!checked.ok) await this.#deps.files.dropUnsent(file.digest);
-    const sent = await this.#send(checked, correlationId);
+    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
+    if (!encoded.ok) await this.#deps.files.dropUnsent(file.digest);
+    const sent = await this.#send(encoded, correlationId);
     if (sent.ok && caption.reduced !== undefined)
       await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
     return sent;

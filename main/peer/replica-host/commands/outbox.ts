@@ -30,7 +30,7 @@ export interface SendRequest {
 
 export interface OutboxHandlers {
   /** True once the peer is leaving or closed. */
-  readonly isEnding: () => boolean;
+  readonly rejectsCommands: () => boolean;
   /** Must schedule a call of {@link Outbox.flush}. */
   readonly onQueued: () => void;
   readonly personOf?: (device: PeerKey) => PersonKey;
@@ -66,7 +66,7 @@ export class Outbox {
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     request: SendRequest,
   ): void {
-    if (this.#handlers.isEnding()) {
+    if (this.#handlers.rejectsCommands()) {
       this.#reject(request, CLOSED_BEFORE_STORED);
       return;
     }

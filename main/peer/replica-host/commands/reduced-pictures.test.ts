@@ -39,7 +39,7 @@ function adaWith(change: object = {}) {
   const pictures = new ReducedPictures({
     additions: { hasDeleted: (message) => deleted.has(message) },
     history: { isErased: async (message) => erased.has(message) },
-    lifecycle: { isEnding: false, timeouts: new Timeouts() },
+    lifecycle: { rejectsCommands: false, timeouts: new Timeouts() },
     outbox: {
       send: async (_, content) => ok(idOf(written.push(decodeReducedPicture(content)?.message))),
     },

@@ -64,7 +64,7 @@ export class ReducedPictures {
 
   async #write(reduced: ReducedPicture): Promise<void> {
     const { additions, history, lifecycle, outbox, status } = this.#deps;
-    if (lifecycle.isEnding || !isWorthWriting(status.current())) return;
+    if (lifecycle.rejectsCommands || !isWorthWriting(status.current())) return;
     // A picture written after its message's deletion would never be erased.
     if ((await history.isErased(reduced.message)) || additions.hasDeleted(reduced.message)) return;
     await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));

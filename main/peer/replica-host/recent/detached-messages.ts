@@ -209,9 +209,9 @@ export class DetachedMessages {
     const content = this.all().filter(({ body }) => !isControlRecord(body));
     let count = content.length;
     let bytes = content.reduce((sum, { body }) => sum + body.length, 0);
-    const isOver = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
-    for (const { body, id } of isOver() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
-      if (!isOver()) break;
+    const isOverLimit = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
+    for (const { body, id } of isOverLimit() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
+      if (!isOverLimit()) break;
       this.#drop(id);
       count -= 1;
       bytes -= body.length;

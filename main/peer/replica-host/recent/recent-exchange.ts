@@ -60,7 +60,7 @@ export class RecentExchange {
     else this.#partners.delete(id);
   }
 
-  disconnected(id: PeerId): void {
+  onDisconnected(id: PeerId): void {
     this.#partners.delete(id);
   }
 

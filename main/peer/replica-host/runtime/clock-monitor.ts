@@ -34,7 +34,7 @@ export class ClockMonitor {
     this.#warn(this.#skew.addSample(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
   }
 
-  disconnected(key: PeerKey): void {
+  onDisconnected(key: PeerKey): void {
     this.#skew.forget(key);
   }
 

@@ -38,7 +38,7 @@ export class Lifecycle {
   }
 
   /** The peer accepts no new messages from its user. */
-  get isEnding(): boolean {
+  get rejectsCommands(): boolean {
     return this.#isLeaving || this.#isClosing || this.#isReadOnly;
   }
 
@@ -47,7 +47,7 @@ export class Lifecycle {
   }
 
   /** The peer is closing, or its store failed during startup. */
-  get isOver(): boolean {
+  get isClosingOrFailed(): boolean {
     return this.#isClosing || this.#startError !== null;
   }
 

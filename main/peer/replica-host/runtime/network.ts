@@ -32,7 +32,7 @@ export type NetworkEvents = Omit<
 
 export interface PeerNetworkDeps extends Pick<
   BaseParts,
-  'checked' | 'core' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options'
+  'checkedOptions' | 'core' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options'
 > {
   readonly group: GroupState;
   readonly holdCatchUp: PeerOptions['holdCatchUp'];
@@ -180,7 +180,7 @@ export class PeerNetwork {
   }
 
   #createConnections(port: number): ConnectionManager {
-    const { checked, core, group, identity, metadata, nonce, options } = this.#deps;
+    const { checkedOptions, core, group, identity, metadata, nonce, options } = this.#deps;
     const { host, name, selfId } = metadata.current;
     const { features = OWN_FEATURES } = options;
     const connections = new ConnectionManager(
@@ -202,7 +202,7 @@ export class PeerNetwork {
         mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,
         host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,
-        dialOverrides: checked.dial,
+        dialOverrides: checkedOptions.dial,
         pages: options.pages,
         handlers: this.#handlers(),
         features: this.isLearner ? asLearner(features) : features,
@@ -211,7 +211,7 @@ export class PeerNetwork {
       },
       options.createTransport?.() ?? this.#createTransport(),
     );
-    for (const seed of checked.seeds) connections.addSeed(seed);
+    for (const seed of checkedOptions.seeds) connections.addSeed(seed);
     return connections;
   }
 
@@ -222,10 +222,11 @@ export class PeerNetwork {
   }
 
   #createPlatformTransport(): Transport {
-    const { checked, group, identity, metadata, options } = this.#deps;
+    const { checkedOptions, group, identity, metadata, options } = this.#deps;
     if (!metadata.current.anywhere) return network.createTransport();
     const { bootstrap = null } = options;
-    const sought = (): Uint8Array | null => group.current?.id ?? checked.invite?.group ?? null;
+    const sought = (): Uint8Array | null =>
+      group.current?.id ?? checkedOptions.invite?.group ?? null;
     const { privateKey } = identity;
     return network.createTransport({ privateKey, bootstrap, group: sought });
   }

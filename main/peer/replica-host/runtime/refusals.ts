@@ -144,7 +144,7 @@ export function fatalError(code: FatalCode, detail: string | null = null): PeerE
 
 export interface RefusalsDeps extends Pick<
   GroupParts,
-  'checked' | 'core' | 'group' | 'lifecycle' | 'status'
+  'checkedOptions' | 'core' | 'group' | 'lifecycle' | 'status'
 > {
   readonly invite: InviteCredentials;
 }
@@ -199,7 +199,7 @@ export class Refusals {
       isInviteInvalid,
       isUnanimous,
     });
-    const until = this.#deps.checked.invite?.ticket.invite.until;
+    const until = this.#deps.checkedOptions.invite?.ticket.invite.until;
     if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
     const about = new Date(until).toISOString();
@@ -211,8 +211,8 @@ export class Refusals {
    * an invite link keeps trying instead: private addresses repeat across networks, and the inviter may come back.
    */
   #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
-    const { checked, group } = this.#deps;
-    const { invite, seeds } = checked;
+    const { checkedOptions, group } = this.#deps;
+    const { invite, seeds } = checkedOptions;
     if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.current !== null) {
       return false;
     }
