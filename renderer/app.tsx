@@ -7,7 +7,7 @@ import { DropZone } from './features/composer/drop-zone.tsx';
 import { EarlyChat } from './features/direct/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
-import { JoinRequestNotice } from './features/invite/nearby.tsx';
+import { InviteRequestNotice } from './features/invite/nearby.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
@@ -76,7 +76,7 @@ function Layout() {
         onFocus={isOpen ? undefined : sides.closeOverlay}
       >
         {!hasHead && <GroupsButton side={sides.groups} />}
-        <JoinRequestNotice />
+        <InviteRequestNotice />
         <RestoreRefusal />
         <DamageNotice />
         <DropZone />

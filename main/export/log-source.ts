@@ -24,7 +24,7 @@ import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
 import { hexOf } from '../peer/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
-import { forkPointsOf, type Group, isChatRoots } from '../peer/keys/group-id.ts';
+import { forkPointsOf, type GroupIdentity, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { votersIn } from '../peer/replica-host/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
@@ -33,7 +33,7 @@ import { ViewDatabase } from '../peer/view/view-database.ts';
 
 /** The log of a group. */
 export interface ExportableLog {
-  readonly group: Group;
+  readonly group: GroupIdentity;
   /** The commit index. */
   readonly commit: Seq;
   /** Packed final entries from this sequence number on; empty if the log can no longer be read. */
@@ -109,7 +109,7 @@ class MembersFromLog {
   readonly #members = new Map<string, MemberView>();
   readonly #pendingNames = new Map<PersonKey, string>();
 
-  constructor({ origin, roots }: Group) {
+  constructor({ origin, roots }: GroupIdentity) {
     const signatures = new RecordVerifier(origin);
     const isSigned = (message: Message): boolean => signatures.isSignedByAuthor(message);
     this.#state = new GroupProfile(isSigned, () => this.#roster);

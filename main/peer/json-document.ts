@@ -3,7 +3,7 @@ import { files } from '#platform/files';
 import type { PeerError } from '../../shared/model.ts';
 import { readStateFile, type StateFileOptions } from './state-file.ts';
 
-export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
+export interface JsonDocumentDeps<Data> extends StateFileOptions<Data> {
   /** Used if the file is missing. */
   readonly empty: Data;
   /** The fail-safe content that replaces a damaged file, and is saved at once. It must permit nothing that the file may have forbidden. */
@@ -15,14 +15,14 @@ export interface JsonDocumentOptions<Data> extends StateFileOptions<Data> {
 
 export class JsonDocument<Data> {
   readonly data: Data;
-  readonly #options: JsonDocumentOptions<Data>;
+  readonly #deps: JsonDocumentDeps<Data>;
   readonly #isWritable: boolean;
   #saved: string | null = null;
 
-  constructor(options: JsonDocumentOptions<Data>) {
-    const { cautious, damage, empty, savesEmpty = false } = options;
-    const file = readStateFile(options);
-    this.#options = options;
+  constructor(deps: JsonDocumentDeps<Data>) {
+    const { cautious, damage, empty, savesEmpty = false } = deps;
+    const file = readStateFile(deps);
+    this.#deps = deps;
     this.#isWritable = file.kind !== 'damaged' || file.isSetAside;
     if (file.kind === 'damaged') {
       this.data = cautious();
@@ -36,7 +36,7 @@ export class JsonDocument<Data> {
 
   /** Writes synchronously, unless nothing has changed. False if that fails, or would replace a file that could not be read. */
   save(): boolean {
-    const { folder, log, name } = this.#options;
+    const { folder, log, name } = this.#deps;
     if (!this.#isWritable) return false;
     const text = JSON.stringify(this.data);
     if (text === this.#saved) return true;

@@ -188,7 +188,7 @@ export interface NearbyView {
    */
   readonly search: 'possible' | 'running' | null;
   /**
-   * The user's latest outgoing join request. `number` is a confirmation number that the member's screen shows too; it
+   * The user's latest outgoing invite request. `number` is a confirmation number that the member's screen shows too; it
    * is empty until a member responds.
    */
   readonly asked: {
@@ -199,7 +199,7 @@ export interface NearbyView {
   } | null;
   /** The groups that this app advertises, and until when, milliseconds since 1970. */
   readonly visible: readonly { readonly group: GroupRef; readonly until: number }[];
-  /** An incoming join request for an advertised group. */
+  /** An incoming invite request for an advertised group. */
   readonly asker: {
     readonly id: number;
     readonly group: GroupRef;

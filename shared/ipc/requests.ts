@@ -488,12 +488,12 @@ export const START_SCREEN_REQUESTS = {
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   advertiseNearby: inGroup({ isOn: v.boolean() }, done),
-  /** Sends a join request under this name to a group on the local network; a null `id` cancels it. */
+  /** Sends an invite request under this name to a group on the local network; a null `id` cancels it. */
   askToJoinNearby: ask({ id: v.nullable(line), name: line }, done),
   /** Starts local discovery on systems where it only runs on request. */
   searchNearby: ask({}, done),
-  /** Accepts or rejects a join request. */
-  answerJoinRequest: ask({ asker: positiveInteger, isAccepted: v.boolean() }, done),
+  /** Accepts or rejects an invite request. */
+  answerInviteRequest: ask({ asker: positiveInteger, isAccepted: v.boolean() }, done),
 };
 
 /**

@@ -21,7 +21,7 @@ import {
   proofFrame,
   refuseFrame,
   VERSIONS,
-  WELCOME_FRAME,
+  CONFIRM_FRAME,
 } from '../../../main/peer/network/connection/handshake.ts';
 import { createIdentity, identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { admissionFromTicket } from '../../../main/peer/keys/invite.ts';
@@ -123,7 +123,7 @@ export function sessions(): FuzzTarget {
 /** Generates the frames of one session, one per part. */
 export function damagedFrames(): (random: Random) => FuzzInput {
   const refusal = refuseFrame({ code: 'ID_TAKEN', message: 'id 2 belongs to someone else' });
-  const handshake = [knock, helloBytes, proof, shown, WELCOME_FRAME];
+  const handshake = [knock, helloBytes, proof, shown, CONFIRM_FRAME];
   const messages = [...presences, ...validFrames().flat()].map(framed);
   // A valid PROOF costs two signatures, so it is generated rarely.
   const valid: FuzzInput[] = [
@@ -198,9 +198,9 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
           'a HELLO counts that nobody has signed',
         );
         connection.sendIdentity();
-        connection.welcome();
+        connection.confirm();
       },
-      onWelcome: () => connection.open(),
+      onConfirm: () => connection.open(),
       bytes: () => assertInvariant(isSigned, 'bytes count before the proof'),
       message: (_connection, message) => {
         told.push(message);

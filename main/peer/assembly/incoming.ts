@@ -4,7 +4,7 @@ import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { Group } from '../keys/group-id.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { FeatureParts } from './parts.ts';
@@ -21,7 +21,7 @@ export interface IncomingDeps extends FeatureParts {
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
   const { clockMonitor, core, files, forkOffers, members, network, recent, startup, status } = deps;
   return {
-    groupLearned: (group: Group) => void startup.join(group),
+    groupLearned: (group: GroupIdentity) => void startup.join(group),
     connected: (peer, features) => {
       members.onConnected(peer, features);
       files.onConnected(peer);

@@ -14,7 +14,7 @@ import { recordId } from '../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
-import type { Group } from '../keys/group-id.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
 import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { isLoopbackHost, isOwnAddress, parseAddress } from '../addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
@@ -95,7 +95,7 @@ export class Startup {
   }
 
   /** Binds the data folder of a joining peer to the group whose identity it has received from a member. */
-  async join(learned: Group): Promise<void> {
+  async join(learned: GroupIdentity): Promise<void> {
     const { group } = this.#deps;
     group.initialise(learned);
     await group.save(learned, null);
@@ -104,7 +104,7 @@ export class Startup {
   }
 
   /** Like {@link join}, after a welcome from the mailbox. The connections restart, since they were made for a peer without a group. */
-  async joinByMail(learned: Group): Promise<void> {
+  async joinByMail(learned: GroupIdentity): Promise<void> {
     const { group, lifecycle, network } = this.#deps;
     // Called for its side effect: `GroupState` keeps the invite's credentials, which `join` persists.
     group.credentials(learned.id);
@@ -137,7 +137,7 @@ export class Startup {
   }
 
   /** Writes entry 1: a voter set with the founder alone. */
-  async #foundGroup(created: Group): Promise<void> {
+  async #foundGroup(created: GroupIdentity): Promise<void> {
     const { group, info, network, options } = this.#deps;
     const hash = groupHash(sha256, created.origin);
     const self = network.member;
@@ -160,7 +160,7 @@ export class Startup {
   }
 
   /** Starts the replica and opens the outbox. */
-  #startReplica(group: Group, durable: DurableState): void {
+  #startReplica(group: GroupIdentity, durable: DurableState): void {
     const { access, checkedOptions, core, identity, lifecycle, metadata, network, nonce, outbox } =
       this.#deps;
     // The peer or its store may have failed during the startup.

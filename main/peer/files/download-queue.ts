@@ -17,7 +17,7 @@ const FIND_MS = 5_000;
 /** A file sent or requested within this time gets an immediate FIND, however many others are missing. */
 const JUST_SENT_MS = 60_000;
 
-interface DownloadsOptions {
+interface DownloadsDeps {
   readonly exchange: FileExchange;
   readonly known: ReadonlyMap<string, KnownFile>;
   readonly quota: DiskQuota;
@@ -28,7 +28,7 @@ interface DownloadsOptions {
 }
 
 export class DownloadQueue {
-  readonly #options: DownloadsOptions;
+  readonly #deps: DownloadsDeps;
   readonly #usage = new QuotaUsage();
   /** Sizes of the files that the quota has admitted but that are not in the blob store yet. */
   readonly #admitted = new Map<string, number>();
@@ -37,8 +37,8 @@ export class DownloadQueue {
   #finding: Timer | null = null;
   #isClosed = false;
 
-  constructor(options: DownloadsOptions) {
-    this.#options = options;
+  constructor(deps: DownloadsDeps) {
+    this.#deps = deps;
   }
 
   /** Bytes stored or reserved. */
@@ -48,7 +48,7 @@ export class DownloadQueue {
 
   /** Resumes the previous run's downloads, and starts the automatic ones. */
   resume(): void {
-    const { known, preferences } = this.#options;
+    const { known, preferences } = this.#deps;
     for (const digest of known.keys()) this.count(digest);
     const late: (readonly [string, number])[] = [];
     for (const [digest, file] of known) {
@@ -69,7 +69,7 @@ export class DownloadQueue {
 
   /** Updates a file's share of the quota. */
   count(digest: string): void {
-    const { exchange, known, blobs } = this.#options;
+    const { exchange, known, blobs } = this.#deps;
     const holding = blobs.holding(digest);
     const size = holding?.size ?? this.#admitted.get(digest);
     if (size === undefined || !known.has(digest)) {
@@ -87,18 +87,18 @@ export class DownloadQueue {
   }
 
   #sizeOf(digest: string): number {
-    const { known, blobs } = this.#options;
+    const { known, blobs } = this.#deps;
     const sizes = known.get(digest)?.sizesToFetch ?? [0];
     return blobs.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
   }
 
   #isDownloaded(digest: string): boolean {
-    return this.#options.blobs.holding(digest)?.isWhole === true;
+    return this.#deps.blobs.holding(digest)?.isWhole === true;
   }
 
   /** Starts an automatic download, if the quota has space or can free some. */
   fetchIfAdmitted(digest: string, usedAt: number): void {
-    const { changed, quota, preferences } = this.#options;
+    const { changed, quota, preferences } = this.#deps;
     const admission = quota.admit({ size: this.costOf(digest), usedAt }, () => {
       if (preferences.of(digest) === undefined) this.fetch(digest);
     });
@@ -108,7 +108,7 @@ export class DownloadQueue {
 
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
   #fetchBacklog(): void {
-    const { exchange, quota, preferences } = this.#options;
+    const { exchange, quota, preferences } = this.#deps;
     const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
     let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.remainingBytes);
     for (let next = this.#backlog.at(-1); next !== undefined; next = this.#backlog.at(-1)) {
@@ -124,7 +124,7 @@ export class DownloadQueue {
   }
 
   fetch(digest: string): void {
-    const { changed, exchange, known, preferences } = this.#options;
+    const { changed, exchange, known, preferences } = this.#deps;
     const file = known.get(digest);
     if (this.#isClosed || file === undefined || this.#isDownloaded(digest)) return;
     const sizes = file.sizesToFetch;
@@ -142,7 +142,7 @@ export class DownloadQueue {
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
   async begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
-    const { known, quota, blobs, preferences } = this.#options;
+    const { known, quota, blobs, preferences } = this.#deps;
     const file = known.get(digest);
     if (!isManifestOf(digest, { size, list })) return 'wrong';
     if (file === undefined) return 'refused';
@@ -171,12 +171,12 @@ export class DownloadQueue {
   }
 
   stop(digest: string): void {
-    if (this.#options.exchange.stop(digest)) this.#options.changed(digest);
+    if (this.#deps.exchange.stop(digest)) this.#deps.changed(digest);
   }
 
   /** Called when more of a file may be stored. Finishes the download if the file is complete. */
   progress(digest: string): void {
-    const { changed, exchange, known, blobs, preferences } = this.#options;
+    const { changed, exchange, known, blobs, preferences } = this.#deps;
     const file = known.get(digest);
     const wasAwaited = exchange.isWanted(digest) || preferences.of(digest) !== undefined;
     if (file !== undefined && wasAwaited && this.#isDownloaded(digest)) {
@@ -193,7 +193,7 @@ export class DownloadQueue {
 
   /** Repeats FIND for the missing files. */
   #findMissing(): void {
-    const { exchange } = this.#options;
+    const { exchange } = this.#deps;
     // This user may have sent the same file meanwhile.
     for (const digest of exchange.wanted) if (this.#isDownloaded(digest)) this.progress(digest);
     this.#fetchBacklog();
@@ -206,7 +206,7 @@ export class DownloadQueue {
 
   /** On a full disk the download stops until the file is requested again. */
   async #findIfRoom(digest: string): Promise<void> {
-    const { exchange, blobs } = this.#options;
+    const { exchange, blobs } = this.#deps;
     const missing = this.#sizeOf(digest) - (blobs.holding(digest)?.bytes ?? 0);
     if (await blobs.hasRoom(missing)) exchange.find(digest);
     else this.stop(digest);

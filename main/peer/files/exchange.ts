@@ -24,7 +24,7 @@ import type { BlobStore } from './blob-store.ts';
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
 
-export interface FileExchangeOptions {
+export interface FileExchangeDeps {
   readonly blobs: BlobStore;
   /** Replaces {@link BlobStore.begin}, so that the quota can refuse a download. */
   readonly begin: BlobStore['begin'];
@@ -47,7 +47,7 @@ export interface FileExchangeOptions {
 }
 
 export class FileExchange {
-  readonly #options: FileExchangeOptions;
+  readonly #deps: FileExchangeDeps;
   readonly #uploader: Uploader;
   readonly #offers: FindResponder;
   readonly #downloads = new Map<string, Download>();
@@ -56,14 +56,14 @@ export class FileExchange {
   readonly #peers = new Map<PeerId, PeerKey>();
   readonly #replicas = new ReplicaCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new DownloadFlowControl({
-    ping: async (peer) => (await this.#options.connections()?.ping(peer)) ?? null,
+    ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
     ask: () => this.#fillWindows(),
   });
 
-  constructor(options: FileExchangeOptions) {
-    this.#options = options;
-    this.#uploader = new Uploader(options.blobs, (to, frame) => this.#handOver(to, frame));
-    this.#offers = new FindResponder(options.blobs, (to, frame) => this.#send(to, frame));
+  constructor(deps: FileExchangeDeps) {
+    this.#deps = deps;
+    this.#uploader = new Uploader(deps.blobs, (to, frame) => this.#handOver(to, frame));
+    this.#offers = new FindResponder(deps.blobs, (to, frame) => this.#send(to, frame));
   }
 
   /** The connected peers. */
@@ -95,7 +95,7 @@ export class FileExchange {
     const asked = [...this.#peers.keys()];
     const owners = await this.#replicas.holdersAmong(asked, asked.length, digest);
     for (const [id, key] of this.#peers) {
-      if (asked.includes(id) && !owners.has(id)) this.#options.heard(digest, key, false);
+      if (asked.includes(id) && !owners.has(id)) this.#deps.heard(digest, key, false);
     }
   }
 
@@ -106,7 +106,7 @@ export class FileExchange {
 
   /** Starts a download. */
   fetch(digest: string, file: KnownFile): void {
-    const { begin, first, blobs: disk } = this.#options;
+    const { begin, first, blobs: disk } = this.#deps;
     const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
     const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
@@ -167,7 +167,7 @@ export class FileExchange {
     this.#uploader.lose(peer);
     for (const download of this.#downloads.values()) {
       download.dropSource(peer);
-      this.#options.changed(download.digest);
+      this.#deps.changed(download.digest);
     }
     this.#flows.lose(peer);
   }
@@ -182,12 +182,12 @@ export class FileExchange {
   }
 
   #send(to: PeerId, frame: FileFrame): void {
-    this.#options.connections()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
+    this.#deps.connections()?.sendFrame(to, FEATURE.files, encodeFileFrame(frame));
   }
 
   /** Sends a PART with backpressure. False if the connection is gone. */
   async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
-    const connections = this.#options.connections();
+    const connections = this.#deps.connections();
     return (
       connections !== null &&
       connections.sendFrameAndWait(to, FEATURE.files, encodeFileFrame(frame))
@@ -200,15 +200,14 @@ export class FileExchange {
     if (frame === null) return false;
     switch (frame.kind) {
       case 'find':
-        if (this.#options.known(frame.digest) !== undefined)
-          this.#offers.answer(from, frame.digest);
+        if (this.#deps.known(frame.digest) !== undefined) this.#offers.answer(from, frame.digest);
         return true;
       case 'have':
         this.#onHave(from, frame.digest, frame.pieces);
         return true;
       case 'want':
-        if (this.#options.known(frame.digest) === undefined) return true;
-        this.#options.served(frame.digest);
+        if (this.#deps.known(frame.digest) === undefined) return true;
+        this.#deps.served(frame.digest);
         return this.#uploader.enqueue(from, frame);
       case 'part':
         void this.#store(from, frame);
@@ -217,7 +216,7 @@ export class FileExchange {
   }
 
   #onHave(from: PeerId, digest: string, pieces: Uint8Array): void {
-    const { changed, heard, known, blobs } = this.#options;
+    const { changed, heard, known, blobs } = this.#deps;
     const file = known(digest);
     if (file === undefined) return;
     const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
@@ -242,7 +241,7 @@ export class FileExchange {
     const download = this.#downloads.get(digest);
     if (download === undefined) return;
     const failure = await download.onPart(from, part).then(() => null, String);
-    this.#options.stored(digest, failure);
+    this.#deps.stored(digest, failure);
     this.#fillWindows();
   }
 }

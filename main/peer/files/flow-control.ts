@@ -17,7 +17,7 @@ interface Flow {
   isFilling: boolean;
 }
 
-export interface DownloadFlowControlOptions {
+export interface DownloadFlowControlDeps {
   /** Measures the round-trip time in milliseconds; null if the connection is gone. */
   readonly ping: (peer: PeerId) => Promise<number | null>;
   /** Called when the window may allow more requests. */
@@ -25,11 +25,11 @@ export interface DownloadFlowControlOptions {
 }
 
 export class DownloadFlowControl {
-  readonly #options: DownloadFlowControlOptions;
+  readonly #deps: DownloadFlowControlDeps;
   readonly #flows = new Map<PeerId, Flow>();
 
-  constructor(options: DownloadFlowControlOptions) {
-    this.#options = options;
+  constructor(deps: DownloadFlowControlDeps) {
+    this.#deps = deps;
   }
 
   /** How many more bytes may be requested from a peer. */
@@ -65,10 +65,10 @@ export class DownloadFlowControl {
   async #time(from: PeerId, flow: Flow): Promise<void> {
     flow.isTimed = true;
     while (flow.open > 0 && this.#flows.get(from) === flow) {
-      const ms = await this.#options.ping(from);
+      const ms = await this.#deps.ping(from);
       if (ms === null) break;
       flow.window.addSample(ms);
-      this.#options.ask();
+      this.#deps.ask();
       await new Promise<void>((resolve) => void setTimeout(resolve, PING_MS));
     }
     flow.isTimed = false;

@@ -25,10 +25,10 @@ import type { TopicChange, ViewChange } from '../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../view/views.ts';
 import {
   IncomingMessages,
-  type IncomingMessagesOptions,
+  type IncomingMessagesDeps,
   type MessageSummary,
 } from './reading/incoming-messages.ts';
-import { UnreadTracker, type UnreadTrackerOptions } from './reading/unread-tracker.ts';
+import { UnreadTracker, type UnreadTrackerDeps } from './reading/unread-tracker.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;
@@ -43,8 +43,8 @@ export const EMPTY_CONVERSATION_VIEW: ConversationView = {
 };
 
 /** The options of the projection, and the callbacks into the group. */
-export interface ConversationOptions
-  extends Omit<ViewOptions, 'onChange'>, UnreadTrackerOptions, IncomingMessagesOptions {
+export interface ConversationDeps
+  extends Omit<ViewOptions, 'onChange'>, UnreadTrackerDeps, IncomingMessagesDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
   /** The person who owns a device. Without it every device is a person of its own. */
@@ -73,7 +73,7 @@ function newRowGeneration(): number {
 
 export class Conversation {
   readonly unread: UnreadTracker;
-  readonly #options: ConversationOptions;
+  readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #view: View;
   readonly #pending = new Map<MessageId, PendingMessage>();
@@ -94,17 +94,17 @@ export class Conversation {
   #onProjected: () => void = () => undefined;
   #closing: Promise<void> | null = null;
 
-  constructor(options: ConversationOptions) {
-    const { folder, group, wasTruncated, onFailed, self, views } = options;
-    this.#options = options;
-    this.unread = new UnreadTracker(options, {
+  constructor(deps: ConversationDeps) {
+    const { folder, group, wasTruncated, onFailed, self, views } = deps;
+    this.#deps = deps;
+    this.unread = new UnreadTracker(deps, {
       pending: this.#pending,
       unprojected: this.#unprojected,
       folded: () => this.#folded,
       topic: () => this.#topic?.topic,
       view: () => this.#view,
     });
-    this.#incoming = new IncomingMessages(options, {
+    this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
       authorOf: (id) => this.#authorOf(id),
       isPending: (id) => this.#pending.has(id),
@@ -113,7 +113,7 @@ export class Conversation {
     });
     const onChange = (change: ViewChange): void => this.#onChange(change);
     const read: ViewOptions['read'] = async (from) => ({
-      ...(await options.read(from)),
+      ...(await deps.read(from)),
       arrivals: this.#arrivalContext,
       readTo: this.unread.unreadAfterSeq,
     });
@@ -125,7 +125,7 @@ export class Conversation {
    * closed.
    */
   async begin(pending: readonly PendingMessage[]): Promise<void> {
-    const { commit } = this.#options;
+    const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
     this.#ordered = null;
@@ -148,12 +148,12 @@ export class Conversation {
       if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
-          this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#options.personOf)),
+          this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#deps.personOf)),
         );
     }
     const last = entries.at(-1);
     if (last === undefined) return;
-    if (this.#options.isBehind()) this.#missedTo = last.seq;
+    if (this.#deps.isBehind()) this.#missedTo = last.seq;
     this.#view.commitTo(last.seq);
   }
 
@@ -207,7 +207,7 @@ export class Conversation {
 
   /** Like `#registerArrival`, for a message received since the group was opened: only then is its arrival time known. */
   #registerLiveArrival(message: PendingMessage): PendingMessage {
-    const { clocks, self } = this.#options;
+    const { clocks, self } = this.#deps;
     const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
     const arrived = this.#registerArrival(message);
     if (this.unread.wasShownEarlier(arrived)) return { ...arrived, isRead: true };
@@ -222,14 +222,14 @@ export class Conversation {
     );
     return {
       joined: this.unread.joined,
-      self: this.#options.self,
+      self: this.#deps.self,
       shownWhilePending: new Map(shownWhilePending),
     };
   }
 
   /** Corrects `sentAt` for the author's clock skew. */
   #withCorrectedTime(message: PendingMessage): PendingMessage {
-    const sentAt = writtenAt(message, this.#options.clocks());
+    const sentAt = writtenAt(message, this.#deps.clocks());
     return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
   }
 
@@ -254,7 +254,7 @@ export class Conversation {
   }
 
   get #folded(): OrderedPending {
-    const order = this.#options.order();
+    const order = this.#deps.order();
     if (this.#ordered?.order.kind !== order.kind) {
       const messages = orderPending([...this.#pending.values()], order);
       this.#ordered = { ...foldPending(messages), messages, order };
@@ -322,8 +322,8 @@ export class Conversation {
     const update =
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
-    this.#options.onRowsChanged({ ...update, finalized, ...marks });
-    for (const notice of listNotices) this.#options.onListNotice(notice);
+    this.#deps.onRowsChanged({ ...update, finalized, ...marks });
+    for (const notice of listNotices) this.#deps.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }

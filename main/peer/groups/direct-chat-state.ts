@@ -5,7 +5,7 @@ import { devicesOf, selfOf } from '../../../shared/persons.ts';
 import { isDeepEqual } from '../deep-equal.ts';
 import type { SettingsStore } from './settings-store.ts';
 
-interface DirectChatStateOptions {
+interface DirectChatStateDeps {
   readonly store: SettingsStore;
   readonly onCardChanged: () => void;
   readonly onPartnerLeft: () => void;
@@ -13,18 +13,18 @@ interface DirectChatStateOptions {
 
 export class DirectChatState {
   readonly #ref: GroupRef;
-  readonly #options: DirectChatStateOptions;
+  readonly #deps: DirectChatStateDeps;
   /** Cached because the stored join that holds the colours may be removed first. */
   #colours: ChatColours | undefined;
 
-  constructor(ref: GroupRef, options: DirectChatStateOptions) {
+  constructor(ref: GroupRef, deps: DirectChatStateDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   /** Undefined unless the group is a direct chat. */
   get colours(): ChatColours | undefined {
-    const { store } = this.#options;
+    const { store } = this.#deps;
     this.#colours ??= (
       store.group(this.#ref) ?? store.joins().find(({ ref }) => ref === this.#ref)
     )?.colours;
@@ -32,7 +32,7 @@ export class DirectChatState {
   }
 
   setColours(colours: ChatColours): void {
-    const { onCardChanged, store } = this.#options;
+    const { onCardChanged, store } = this.#deps;
     const isNew = !isDeepEqual(colours, this.colours);
     const join = store.joins().find(({ ref }) => ref === this.#ref);
     this.#colours = colours;
@@ -42,7 +42,7 @@ export class DirectChatState {
   }
 
   trackPartnerLeft(): void {
-    const { onPartnerLeft, store } = this.#options;
+    const { onPartnerLeft, store } = this.#deps;
     store.updateGroupLater(this.#ref, { hasPartnerLeft: true });
     store.flush();
     onPartnerLeft();
@@ -50,7 +50,7 @@ export class DirectChatState {
 
   /** Marks the partner as departed if a note has said so. The chat's own log may lack the departure. */
   withKnownDeparture(status: PeerStatus): PeerStatus {
-    if (this.#options.store.group(this.#ref)?.hasPartnerLeft !== true) return status;
+    if (this.#deps.store.group(this.#ref)?.hasPartnerLeft !== true) return status;
     const own = devicesOf(selfOf(status), status.members);
     const members = status.members.map((member) =>
       own.includes(member) ? member : { ...member, departed: true as const },

@@ -8,7 +8,11 @@ import type { GroupRef, NearbyView } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
-import type { JoinRequester, LocalDiscovery, DiscoveringPeer } from '../network/local-discovery.ts';
+import type {
+  InviteRequester,
+  LocalDiscovery,
+  DiscoveringPeer,
+} from '../network/local-discovery.ts';
 import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 
 /** How long a group stays visible. */
@@ -21,7 +25,7 @@ const REQUESTS_MAX = 10;
  */
 const REQUESTS_A_MINUTE = 20;
 
-interface AppDiscoveryOptions {
+interface AppDiscoveryDeps {
   readonly log: Logger;
   /** Whether discovery is enabled in the settings. */
   readonly isWanted: () => boolean;
@@ -42,12 +46,12 @@ interface AppDiscoveryOptions {
 interface PendingJoinRequest {
   readonly id: number;
   readonly group: GroupRef;
-  readonly asker: JoinRequester;
+  readonly asker: InviteRequester;
   readonly answer: (isAccepted: boolean) => void;
 }
 
 export class AppDiscovery {
-  readonly #options: AppDiscoveryOptions;
+  readonly #deps: AppDiscoveryDeps;
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
@@ -61,14 +65,14 @@ export class AppDiscovery {
   #lastId = 0;
   readonly #requestLimit = new FixedWindowLimiter(REQUESTS_A_MINUTE, 60_000);
 
-  constructor(options: AppDiscoveryOptions) {
-    this.#options = options;
-    this.#isNeeded = !options.startsLate;
+  constructor(deps: AppDiscoveryDeps) {
+    this.#deps = deps;
+    this.#isNeeded = !deps.startsLate;
   }
 
   /** Starts or stops discovery according to the settings. */
   applySettings(): void {
-    const { changed, isWanted, log } = this.#options;
+    const { changed, isWanted, log } = this.#deps;
     const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#nearby !== null)) return;
     if (this.#nearby === null) {
@@ -100,7 +104,7 @@ export class AppDiscovery {
   search(): void {
     this.#isSearching = true;
     this.#begin();
-    this.#options.changed();
+    this.#deps.changed();
   }
 
   #begin(): void {
@@ -110,7 +114,7 @@ export class AppDiscovery {
 
   get #search(): NearbyView['search'] {
     if (this.#isSearching && this.#nearby !== null) return 'running';
-    return this.#isNeeded || !this.#options.isWanted() ? null : 'possible';
+    return this.#isNeeded || !this.#deps.isWanted() ? null : 'possible';
   }
 
   view(): NearbyView {
@@ -153,13 +157,13 @@ export class AppDiscovery {
         hide();
       },
     });
-    this.#options.changed();
+    this.#deps.changed();
   }
 
   hide(group: GroupRef): void {
     this.#visible.get(group)?.hide();
     this.#visible.delete(group);
-    this.#options.changed();
+    this.#deps.changed();
   }
 
   /** Called at shutdown, and when discovery is turned off. */
@@ -172,20 +176,20 @@ export class AppDiscovery {
     this.#joinRequests.find((each) => each.id === id)?.answer(isAccepted);
   }
 
-  async #decide(group: GroupRef, asker: JoinRequester): Promise<string | null> {
+  async #decide(group: GroupRef, asker: InviteRequester): Promise<string | null> {
     if (this.#joinRequests.length >= REQUESTS_MAX || !this.#requestLimit.tryTake(performance.now()))
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
-    this.#options.asked(group, sanitizeLine(asker.name));
+    this.#deps.asked(group, sanitizeLine(asker.name));
     const isAccepted = await new Promise<boolean>((answer) => {
       this.#joinRequests = [...this.#joinRequests, { id, group, asker, answer }];
       void asker.gone.then(() => answer(false));
-      this.#options.changed();
+      this.#deps.changed();
     });
     this.#joinRequests = this.#joinRequests.filter((each) => each.id !== id);
-    this.#options.changed();
-    return isAccepted ? this.#options.inviteTo(group) : null;
+    this.#deps.changed();
+    return isAccepted ? this.#deps.inviteTo(group) : null;
   }
 
   /** Sends a join request to a visible group. Its progress appears in {@link view}. */
@@ -197,7 +201,7 @@ export class AppDiscovery {
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
       this.#ownRequest = { id, name: sanitizeLine(group.name), number, state };
-      this.#options.changed();
+      this.#deps.changed();
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
@@ -205,7 +209,7 @@ export class AppDiscovery {
     if (signal.aborted) return;
     if (answer.ok) {
       this.cancelRequest();
-      this.#options.invited(answer.value, name);
+      this.#deps.invited(answer.value, name);
     } else {
       if (answer.error === 'no-answer') this.#nearby?.forget(id);
       report(answer.error);
@@ -217,6 +221,6 @@ export class AppDiscovery {
     this.#abort.abort();
     this.#abort = new AbortController();
     this.#ownRequest = null;
-    this.#options.changed();
+    this.#deps.changed();
   }
 }

@@ -10,7 +10,7 @@ import { isLoopbackHost } from '../addresses.ts';
 import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
-import { GroupSession, type GroupSessionOptions } from './group-session.ts';
+import { GroupSession, type GroupSessionDeps } from './group-session.ts';
 import {
   inviteGroupId,
   type OpenParams,
@@ -34,8 +34,8 @@ export interface GroupListener {
   readonly beforeShutdown?: () => Promise<void> | undefined;
 }
 
-export interface GroupManagerOptions extends Omit<
-  GroupSessionOptions,
+export interface GroupManagerDeps extends Omit<
+  GroupSessionDeps,
   'emit' | 'onCardChanged' | 'onOpenFailed'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
@@ -50,16 +50,16 @@ const OPEN_SLOT_MS = 2_000;
 const SHUTDOWN_WAIT_MS = 1_000;
 
 export class GroupManager {
-  readonly #options: GroupManagerOptions;
+  readonly #deps: GroupManagerDeps;
   readonly #listed = new Map<GroupRef, GroupSession>();
   /** Groups that are being added to the list or removed from it. */
   readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
   #ended = false;
 
-  constructor(options: GroupManagerOptions) {
-    this.#options = options;
-    const { store } = options;
+  constructor(deps: GroupManagerDeps) {
+    this.#deps = deps;
+    const { store } = deps;
     for (const { ref } of [...store.groups(), ...store.joins()]) {
       this.#listed.set(ref, this.#newGroup(ref));
     }
@@ -76,7 +76,7 @@ export class GroupManager {
 
   /** The groups in the order of the group list. */
   list(): readonly GroupSession[] {
-    const { store } = this.#options;
+    const { store } = this.#deps;
     return [...this.#listed.values()].sort((a, b) =>
       compareInList(store.group(a.ref), store.group(b.ref)),
     );
@@ -105,7 +105,7 @@ export class GroupManager {
 
   /** Whether a stored join makes progress only while the app runs: its request is in no mailbox. */
   get hasUnpostedJoin(): boolean {
-    return this.#options.store.joins().some(({ ref }) => {
+    return this.#deps.store.joins().some(({ ref }) => {
       const phase = this.get(ref)?.phase;
       return phase?.kind !== 'joining' || (phase.mail !== 'posted' && phase.mail !== 'checking');
     });
@@ -123,7 +123,7 @@ export class GroupManager {
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
   async openAll(): Promise<void> {
-    const { store, log } = this.#options;
+    const { store, log } = this.#deps;
     const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
@@ -171,7 +171,7 @@ export class GroupManager {
     if (group?.phase.kind !== 'joining') return null;
     return group.opener.stopPeer().then(() => {
       if (this.#ended || this.get(join.ref) === null) return ok(null);
-      this.#options.store.rememberJoin(join);
+      this.#deps.store.rememberJoin(join);
       return group.opener.open(resumeJoinParams(join));
     });
   }
@@ -183,7 +183,7 @@ export class GroupManager {
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupSettings): boolean =>
       group === id || this.get(ref)?.groupId === id;
-    const known = this.#options.store
+    const known = this.#deps.store
       .groups()
       .filter(isFor)
       .map(({ ref }) => this.get(ref));
@@ -192,7 +192,7 @@ export class GroupManager {
 
   /** Takes a group out of the list and leaves it. */
   async drop(group: GroupSession, how?: LeaveMode): Promise<void> {
-    this.#options.store.forgetJoin(group.ref);
+    this.#deps.store.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
     for (const listener of this.#listeners) listener.onRemoved(group.ref);
@@ -202,7 +202,7 @@ export class GroupManager {
 
   /** Leaves the group permanently and deletes all its local data. */
   async leavePermanently(group: GroupSession): Promise<void> {
-    const { forgetInvite, store, log } = this.#options;
+    const { forgetInvite, store, log } = this.#deps;
     const { ref } = group;
     await this.drop(group, 'permanent');
     const id = store.group(ref)?.group;
@@ -231,7 +231,7 @@ export class GroupManager {
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
   async shutDown(): Promise<void> {
     this.#ended = true;
-    this.#options.notifier.close();
+    this.#deps.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
@@ -240,13 +240,13 @@ export class GroupManager {
 
   #newGroup(ref: GroupRef): GroupSession {
     const group: GroupSession = new GroupSession(ref, {
-      ...this.#options,
+      ...this.#deps,
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
       onCardChanged: () => this.changed(),
       onOpenFailed: () => {
-        this.#options.store.forgetJoin(ref);
+        this.#deps.store.forgetJoin(ref);
         for (const listener of this.#listeners) listener.onOpenFailed?.(group);
         this.changed();
       },

@@ -21,14 +21,14 @@ import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import type { ViewClient } from '../view/views.ts';
 import { ClockOffsets } from './clock-offsets.ts';
-import { Conversation, type ConversationOptions, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
+import { Conversation, type ConversationDeps, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { DirectChatState } from './direct-chat-state.ts';
 import { EarlyMessages } from './drafts/early-messages.ts';
-import { PeerEventHandler, type PeerEventHandlerOptions } from './peer-event-handler.ts';
+import { PeerEventHandler, type PeerEventHandlerDeps } from './peer-event-handler.ts';
 import { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupCardOf, ownMemberOf } from './group-card.ts';
 import { GroupOpener, type OpeningAttempt, type PeerReadyEvent } from './opening/group-opener.ts';
-import { MailboxSetup, type MailboxSetupOptions } from './mailbox/mailbox-setup.ts';
+import { MailboxSetup, type MailboxSetupDeps } from './mailbox/mailbox-setup.ts';
 import type { Notifier } from './notifier.ts';
 import { OverviewState } from './overview/overview-state.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
@@ -41,7 +41,7 @@ import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients } from './unreplicated.ts';
 import { OpenGroup } from './open/open-group.ts';
 
-export interface GroupSessionOptions extends PeerEventHandlerOptions {
+export interface GroupSessionDeps extends PeerEventHandlerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
   readonly log: Logger;
@@ -49,7 +49,7 @@ export interface GroupSessionOptions extends PeerEventHandlerOptions {
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
-  readonly relaySupply?: MailboxSetupOptions['supply'];
+  readonly relaySupply?: MailboxSetupDeps['supply'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
 }
@@ -69,20 +69,20 @@ export class GroupSession implements GroupHandlers {
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
   readonly clockOffsets: ClockOffsets;
-  readonly #options: GroupSessionOptions;
+  readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
   /** The key that identifies the user across their devices; null until the peer is ready. */
   #self: PersonKey | null = null;
 
-  constructor(ref: GroupRef, options: GroupSessionOptions) {
-    const { emit, notifier, onCardChanged, store } = options;
+  constructor(ref: GroupRef, deps: GroupSessionDeps) {
+    const { emit, notifier, onCardChanged, store } = deps;
     this.ref = ref;
-    this.#options = options;
+    this.#deps = deps;
     this.clockOffsets = new ClockOffsets(ref, store);
-    this.turnedAway = new TurnedAwayList(ref, options);
-    this.#events = new PeerEventHandler(this, options);
+    this.turnedAway = new TurnedAwayList(ref, deps);
+    this.#events = new PeerEventHandler(this, deps);
     this.directChat = new DirectChatState(ref, {
-      ...options,
+      ...deps,
       onPartnerLeft: () => {
         if (this.status !== null) this.#events.onStatus(this.status);
       },
@@ -95,14 +95,14 @@ export class GroupSession implements GroupHandlers {
       },
     });
     const openerOptions = {
-      ...options,
+      ...deps,
       earlyMessages: this.earlyMessages,
       presence: this.#events.presenceHooks(),
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
     this.opener = new GroupOpener(ref, openerOptions, this.#events);
     this.reachability = new ReachabilityRequests(ref, {
-      ...options,
+      ...deps,
       opener: this.opener,
       lastStatus: () => this.lastStatus,
     });
@@ -118,7 +118,7 @@ export class GroupSession implements GroupHandlers {
       },
     });
     this.overview = new OverviewState(ref, {
-      ...options,
+      ...deps,
       markAllRead: () => {
         const seq = this.conversation?.allTopics.seq;
         if (seq !== undefined) this.readState.markRead({ seq });
@@ -153,8 +153,8 @@ export class GroupSession implements GroupHandlers {
       onSubscribersChanged: () => this.#emitPresence(),
     });
     this.mailbox = new MailboxSetup(ref, {
-      ...options,
-      supply: options.relaySupply ?? null,
+      ...deps,
+      supply: deps.relaySupply ?? null,
       peer: () => this.peer,
     });
   }
@@ -183,7 +183,7 @@ export class GroupSession implements GroupHandlers {
   }
 
   #emitPresence(): void {
-    this.#options.emit({ kind: 'presence-changed', payload: this.#presenceView });
+    this.#deps.emit({ kind: 'presence-changed', payload: this.#presenceView });
   }
 
   /** Whether another member is connected and not suspected of having failed. */
@@ -222,7 +222,7 @@ export class GroupSession implements GroupHandlers {
       invite: this.opener.attempt?.params.inviteLink ?? '',
       error: this.opener.failure?.error ?? null,
       now: wallNow(),
-      canUseMailbox: (this.#options.relaySupply ?? null) !== null,
+      canUseMailbox: (this.#deps.relaySupply ?? null) !== null,
     });
   }
 
@@ -264,13 +264,13 @@ export class GroupSession implements GroupHandlers {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.#options.store.setMute(this.ref, { notificationLevel, mutedUntil });
-    this.#options.onCardChanged();
+    this.#deps.store.setMute(this.ref, { notificationLevel, mutedUntil });
+    this.#deps.onCardChanged();
     return null;
   }
 
   get settings(): GroupSettings | null {
-    return this.#options.store.group(this.ref);
+    return this.#deps.store.group(this.ref);
   }
 
   get conversation(): Conversation | null {
@@ -300,9 +300,9 @@ export class GroupSession implements GroupHandlers {
     attempt: Readonly<OpeningAttempt>,
     peer: PeerHandle,
     { group: origin, key, person }: PeerReadyEvent,
-    onFailed: ConversationOptions['onFailed'],
+    onFailed: ConversationDeps['onFailed'],
   ): OpenGroup {
-    const { notifier, onCardChanged, site, store, views } = this.#options;
+    const { notifier, onCardChanged, site, store, views } = this.#deps;
     this.#self = person ?? key;
     const conversation = new Conversation({
       group: bytesOfHex(origin),
@@ -334,7 +334,7 @@ export class GroupSession implements GroupHandlers {
       clocks: () => this.clockOffsets.update(peer.latestInstance.clocks),
       onRowsChanged: (change) => {
         if (attempt !== this.opener.attempt || !attempt.isShown) return;
-        this.#options.emit({ kind: 'rows-changed', payload: change });
+        this.#deps.emit({ kind: 'rows-changed', payload: change });
         this.#events.onActivity(this.conversation?.newest ?? null);
       },
       onCounted: () => {

@@ -53,7 +53,7 @@ export interface DesktopNotification {
   readonly isSummary: boolean;
 }
 
-export interface NotifierOptions {
+export interface NotifierDeps {
   readonly settings: () => Settings;
   /** Whether the window has the focus. */
   readonly isFocused: () => boolean;
@@ -78,7 +78,7 @@ const NOTIFICATION_PREVIEW_LENGTH = 200;
 
 /** One instance serves all groups. */
 export class Notifier {
-  readonly #options: NotifierOptions;
+  readonly #deps: NotifierDeps;
   readonly #timeouts = new Timeouts();
   /** The throttled groups, each with the messages that arrived since its last notification. */
   readonly #throttled = new Map<GroupRef, Batch>();
@@ -90,13 +90,13 @@ export class Notifier {
   /** The messages whose text a notification currently shows, by group; the key null is the summary. */
   readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
 
-  constructor(options: NotifierOptions) {
-    this.#options = options;
+  constructor(deps: NotifierDeps) {
+    this.#deps = deps;
   }
 
   /** Handles a new unread message. */
   onMessage(incoming: NotifiableMessage): void {
-    const { isFocused, isSelected, settings } = this.#options;
+    const { isFocused, isSelected, settings } = this.#deps;
     if (!notifies(incoming.notificationLevel ?? settings().notifications, incoming.isMention))
       return;
     const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
@@ -145,7 +145,7 @@ export class Notifier {
 
   /** Notifies of a join request from the local network. */
   onJoinRequest(group: GroupRef, title: string, name: string): void {
-    const { isFocused, settings, show } = this.#options;
+    const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
     const body = t.nearby.wantsIn(previews ? name : t.common.somebody, sanitizeLine(title));
@@ -155,7 +155,7 @@ export class Notifier {
 
   /** Notifies of an invitation to a direct chat, which has come through `group`. */
   onChatInvitation(group: GroupRef, name: string): void {
-    const { isFocused, settings, show } = this.#options;
+    const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
     const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.common.somebody);
@@ -165,7 +165,7 @@ export class Notifier {
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
   onAdmitted(group: GroupRef, title: string): void {
-    const { isFocused, isSelected, settings, show } = this.#options;
+    const { isFocused, isSelected, settings, show } = this.#deps;
     if ((isFocused() && isSelected(group)) || settings().notifications === 'off') return;
     const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
     this.#shown.delete(group);
@@ -224,7 +224,7 @@ export class Notifier {
       return;
     }
     this.#missed = null;
-    if (!this.#options.isFocused()) this.#show(null, missed);
+    if (!this.#deps.isFocused()) this.#show(null, missed);
   }
 
   /** Shows a group's batch, or for null the summary of all groups. */
@@ -237,12 +237,12 @@ export class Notifier {
     const groups = new Set(all.map(({ group }) => group));
     const words = this.#describe(newest, batch.size, groups.size);
     const message = batch.size === 1 ? newest.message : null;
-    this.#options.show({ ...words, group: newest.group, message, isSummary: about === null });
+    this.#deps.show({ ...words, group: newest.group, message, isSummary: about === null });
   }
 
   #hide(about: GroupRef | null): void {
     this.#shown.delete(about);
-    this.#options.hide(about);
+    this.#deps.hide(about);
   }
 
   #describe(
@@ -251,7 +251,7 @@ export class Notifier {
     groups: number,
   ): Pick<DesktopNotification, 'title' | 'body'> {
     if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
-    const { previews } = this.#options.settings();
+    const { previews } = this.#deps.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
     const words = bidiIsolate(
       plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),

@@ -38,7 +38,7 @@ import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TraceSharing } from './trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 
-export interface PeerEventHandlerOptions {
+export interface PeerEventHandlerDeps {
   readonly notifier: Pick<Notifier, 'onAdmitted' | 'onListNotice' | 'onMessage'>;
   readonly store: SettingsStore;
   /** Emits an event to the windows. */
@@ -66,14 +66,14 @@ interface SessionParts {
 
 export class PeerEventHandler implements GroupOpenerListener {
   readonly #session: SessionParts;
-  readonly #options: PeerEventHandlerOptions;
+  readonly #deps: PeerEventHandlerDeps;
   readonly #pollThrottle = new StatusPollThrottle();
   #lastStatus: PeerStatus | null = null;
   #isBehind = true;
 
-  constructor(session: SessionParts, options: PeerEventHandlerOptions) {
+  constructor(session: SessionParts, deps: PeerEventHandlerDeps) {
     this.#session = session;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   get lastStatus(): PeerStatus | null {
@@ -114,16 +114,16 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && this.#session.directChat.colours === undefined)
-      this.#options.notifier.onAdmitted(this.#session.ref, inviteGroupName(params.inviteLink));
+      this.#deps.notifier.onAdmitted(this.#session.ref, inviteGroupName(params.inviteLink));
   }
 
   onWarning(warning: PeerError): void {
-    this.#options.emit({ kind: 'error-reported', payload: warning });
+    this.#deps.emit({ kind: 'error-reported', payload: warning });
   }
 
   onPhase(phase: GroupPhase): void {
-    this.#options.emit({ kind: 'phase-changed', payload: phase });
-    this.#options.onCardChanged();
+    this.#deps.emit({ kind: 'phase-changed', payload: phase });
+    this.#deps.onCardChanged();
   }
 
   onLeaving(peer: PeerHandle): void {
@@ -138,7 +138,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   onStatus(reported: PeerStatus): void {
     this.#session.turnedAway.onStatus(reported);
     const status = this.#session.directChat.withKnownDeparture(reported);
-    const { onCardChanged, store, emit } = this.#options;
+    const { onCardChanged, store, emit } = this.#deps;
     const hasTopicCountChanged = status.topics?.length !== this.#lastStatus?.topics?.length;
     this.#lastStatus = status;
     if (hasTopicCountChanged) void this.#session.conversation?.unread.recount();
@@ -179,11 +179,11 @@ export class PeerEventHandler implements GroupOpenerListener {
         this.#onPending(event);
         return;
       case 'mail-deliveries':
-        this.#options.emit({ kind: 'deliveries-changed', payload: event.deliveries });
+        this.#deps.emit({ kind: 'deliveries-changed', payload: event.deliveries });
         return;
       case 'file': {
         const { kind: _, ...state } = event;
-        this.#options.emit({ kind: 'file-changed', payload: state });
+        this.#deps.emit({ kind: 'file-changed', payload: state });
         return;
       }
       case 'progress':
@@ -199,7 +199,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (this.#session.readMarkSync.isSentElsewhere(message))
       this.#session.readMarkSync.onSentElsewhere();
     const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-pending';
-    this.#options.emit({ kind, payload: message });
+    this.#deps.emit({ kind, payload: message });
     if (event.kind === 'accepted' && message.payload.kind === 'text')
       this.#session.overview.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
@@ -213,7 +213,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const { settings } = this.#session;
     if (summary === null || settings === null) return;
     this.#session.overview.onReceived({ isMention });
-    this.#options.notifier.onMessage({
+    this.#deps.notifier.onMessage({
       ...notificationFieldsOf(settings),
       message,
       author: summary.author,
@@ -228,16 +228,15 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onListNotice(notice: ListNotice): void {
     const { settings } = this.#session;
-    if (settings !== null)
-      this.#options.notifier.onListNotice(notificationFieldsOf(settings), notice);
-    this.#options.emit({ kind: 'list-notice', payload: notice });
+    if (settings !== null) this.#deps.notifier.onListNotice(notificationFieldsOf(settings), notice);
+    this.#deps.emit({ kind: 'list-notice', payload: notice });
   }
 
   onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
-    if (newest !== null) this.#options.store.updateGroupLater(this.#session.ref, { activeAt });
-    this.#options.onCardChanged();
+    if (newest !== null) this.#deps.store.updateGroupLater(this.#session.ref, { activeAt });
+    this.#deps.onCardChanged();
   }
 }
 

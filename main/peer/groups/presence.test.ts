@@ -2,7 +2,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import { PresenceTracker, type PresenceTrackerOptions } from './presence.ts';
+import { PresenceTracker, type PresenceTrackerDeps } from './presence.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -57,7 +57,7 @@ test('a typing indicator expires if its stop frame is lost', () => {
 });
 
 test('the last-seen state of offline members is persisted', () => {
-  let remembered: PresenceTrackerOptions['known'] = {};
+  let remembered: PresenceTrackerDeps['known'] = {};
   const start = (): PresenceTracker =>
     new PresenceTracker({
       settings: () => DEFAULT_SETTINGS,
@@ -85,7 +85,7 @@ test('the last-seen state of offline members is persisted', () => {
 });
 
 test('any evidence of activity updates aliveAt, which is persisted', () => {
-  let remembered: PresenceTrackerOptions['known'] = {};
+  let remembered: PresenceTrackerDeps['known'] = {};
   const start = (): PresenceTracker =>
     new PresenceTracker({
       settings: () => DEFAULT_SETTINGS,

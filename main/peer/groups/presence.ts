@@ -46,7 +46,7 @@ type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
 
 const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
 
-export interface PresenceTrackerOptions {
+export interface PresenceTrackerDeps {
   readonly settings: () => Settings;
   /** The user's read position. */
   readonly readTo: () => Seq;
@@ -68,7 +68,7 @@ export interface PresenceTrackerOptions {
 }
 
 export class PresenceTracker {
-  readonly #options: PresenceTrackerOptions;
+  readonly #deps: PresenceTrackerDeps;
   /** Members who are typing, each with its expiry timer. */
   readonly #typing = new Map<PeerKey, Timer>();
   readonly #people: Map<PeerKey, LastKnownMember>;
@@ -82,9 +82,9 @@ export class PresenceTracker {
   /** When the typing indicator was last sent; null while the user is not typing. */
   #typingSentAt: number | null = null;
 
-  constructor(options: PresenceTrackerOptions) {
-    this.#options = options;
-    this.#people = new Map(Object.entries(options.known));
+  constructor(deps: PresenceTrackerDeps) {
+    this.#deps = deps;
+    this.#people = new Map(Object.entries(deps.known));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
     for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
@@ -95,7 +95,7 @@ export class PresenceTracker {
 
   /** The other members' presence, for the renderer. */
   get view(): Omit<PresenceView, 'traceSubscribers'> {
-    const { showReading, showWriting } = this.#options.settings();
+    const { showReading, showWriting } = this.#deps.settings();
     return {
       typing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
@@ -116,12 +116,12 @@ export class PresenceTracker {
 
   /** The read position that may be shared; 0 if read receipts are off. */
   get readTo(): Seq {
-    return this.#options.settings().showReading ? this.#options.readTo() : 0;
+    return this.#deps.settings().showReading ? this.#deps.readTo() : 0;
   }
 
   /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
   get pendingReads(): PendingReads | undefined {
-    const { readPending, self, settings } = this.#options;
+    const { readPending, self, settings } = this.#deps;
     const user = self();
     const others = Object.entries(readPending()).filter(([author]) => author !== user);
     const isShared = settings().showReading && others.length > 0;
@@ -133,8 +133,8 @@ export class PresenceTracker {
     if (presence.kind === 'has-read') {
       this.#update(who, { readTo: presence.seq });
       this.#trackPendingReads(who, presence.pending ?? []);
-      this.#options.remember(Object.fromEntries(this.#people));
-      this.#options.onViewChanged();
+      this.#deps.remember(Object.fromEntries(this.#people));
+      this.#deps.onViewChanged();
       return;
     }
     if (presence.kind !== 'typing') return;
@@ -146,7 +146,7 @@ export class PresenceTracker {
     } else {
       this.#typing.delete(who);
     }
-    if ((timer === undefined) === presence.isTyping) this.#options.onViewChanged();
+    if ((timer === undefined) === presence.isTyping) this.#deps.onViewChanged();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
@@ -168,8 +168,8 @@ export class PresenceTracker {
     for (const key of this.#online)
       if (!heard.includes(key) && !before.has(key)) this.trackActivityAt(key, now);
     this.#online = heard;
-    this.#options.remember(Object.fromEntries(this.#people));
-    if (gone.length > 0) this.#options.onViewChanged();
+    this.#deps.remember(Object.fromEntries(this.#people));
+    if (gone.length > 0) this.#deps.onViewChanged();
   }
 
   /** Records the last-seen times of the connected peers when this app leaves the group. */
@@ -181,7 +181,7 @@ export class PresenceTracker {
   trackFinal(entries: readonly Entry[]): void {
     this.#trackAuthors(entries);
     this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
-    const own = entries.findLast(({ author }) => author === this.#options.lastStatus()?.key);
+    const own = entries.findLast(({ author }) => author === this.#deps.lastStatus()?.key);
     if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
   }
 
@@ -189,7 +189,7 @@ export class PresenceTracker {
     const isOrdered = message.provisionalSeq !== null;
     if (isOrdered) this.#trackAuthors([message]);
     this.#trackLastSeen([message]);
-    const status = this.#options.lastStatus();
+    const status = this.#deps.lastStatus();
     if (isOrdered && status !== null && message.author === selfOf(status))
       this.#trackStoredByLeader({ ids: [message.id] });
   }
@@ -197,7 +197,7 @@ export class PresenceTracker {
   /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
   #trackStoredByLeader(messages: StoredMessages): void {
     // The last reported status may still name the previous leader.
-    const status = this.#options.pollStatus();
+    const status = this.#deps.pollStatus();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (messages.seq !== undefined && !status.established) return;
@@ -208,7 +208,7 @@ export class PresenceTracker {
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
   #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
     const authors = new Set(messages.map(({ author, device }) => device ?? author));
-    const status = this.#options.lastStatus();
+    const status = this.#deps.lastStatus();
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
     this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
@@ -217,8 +217,8 @@ export class PresenceTracker {
   #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
-      if (device !== this.#options.lastStatus()?.key)
-        this.trackActivityAt(device, sentAt - this.#options.clockOffsetOf(device));
+      if (device !== this.#deps.lastStatus()?.key)
+        this.trackActivityAt(device, sentAt - this.#deps.clockOffsetOf(device));
   }
 
   /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
@@ -236,8 +236,8 @@ export class PresenceTracker {
     // A connected member's last-seen time is set when it disconnects.
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
     this.#update(who, { activeAt });
-    this.#options.remember(Object.fromEntries(this.#people));
-    this.#options.onViewChanged();
+    this.#deps.remember(Object.fromEntries(this.#people));
+    this.#deps.onViewChanged();
   }
 
   /**
@@ -245,7 +245,7 @@ export class PresenceTracker {
    * sides share read receipts.
    */
   trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
-    if (hasReadMark && this.#options.settings().showReading) this.trackActivityAt(who, at);
+    if (hasReadMark && this.#deps.settings().showReading) this.trackActivityAt(who, at);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
@@ -257,13 +257,13 @@ export class PresenceTracker {
       storedTo: Math.max(storedTo, seq),
       holds: [...holds, ...fresh].slice(-HOLDS_MAX),
     });
-    this.#options.remember(Object.fromEntries(this.#people));
-    this.#options.onViewChanged();
+    this.#deps.remember(Object.fromEntries(this.#people));
+    this.#deps.onViewChanged();
   }
 
   /** The read mark never decreases: a message that is final for its reader may still be pending here. */
   #trackPendingReads(who: PeerKey, reads: PendingReads): void {
-    const last = lastReadOf(reads, this.#options.self() ?? '') ?? '';
+    const last = lastReadOf(reads, this.#deps.self() ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
   }
 
@@ -277,8 +277,8 @@ export class PresenceTracker {
     const sentAt = this.#typingSentAt;
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
-    if (this.#options.settings().showWriting) {
-      this.#options.send({ kind: 'typing', isTyping });
+    if (this.#deps.settings().showWriting) {
+      this.#deps.send({ kind: 'typing', isTyping });
     }
   }
 
@@ -291,7 +291,7 @@ export class PresenceTracker {
   /** Applies changed settings. */
   applySettings(): void {
     this.#sendReadReceipt();
-    this.#options.onViewChanged();
+    this.#deps.onViewChanged();
   }
 
   #sendReadReceipt(): void {
@@ -302,6 +302,6 @@ export class PresenceTracker {
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#options.send(receipt);
+    this.#deps.send(receipt);
   }
 }

@@ -8,7 +8,7 @@ import type { GroupOpener } from './opening/group-opener.ts';
 import { ALL_INTERFACES } from './opening/onboarding-defaults.ts';
 import type { SettingsStore } from './settings-store.ts';
 
-interface ReachabilityOptions {
+interface ReachabilityDeps {
   readonly opener: GroupOpener;
   readonly store: SettingsStore;
   readonly lastStatus: () => PeerStatus | null;
@@ -17,16 +17,16 @@ interface ReachabilityOptions {
 
 export class ReachabilityRequests implements ReachabilityHandlers {
   readonly #ref: GroupRef;
-  readonly #options: ReachabilityOptions;
+  readonly #deps: ReachabilityDeps;
 
-  constructor(ref: GroupRef, options: ReachabilityOptions) {
+  constructor(ref: GroupRef, deps: ReachabilityDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   /** Reopens the group only if invitees could not reach the peer. Never makes it less reachable. */
   async setInviteReach({ reach }: GroupArgs<'setInviteReach'>): Promise<Answer<'setInviteReach'>> {
-    const { lastStatus, onCardChanged, opener, store } = this.#options;
+    const { lastStatus, onCardChanged, opener, store } = this.#deps;
     let opened: Answer<'setInviteReach'> = ok(null);
     if (reach === 'elsewhere') {
       if (lastStatus()?.anywhere === 'off') opened = await this.setNatTraversal({ isOn: true });
@@ -41,10 +41,10 @@ export class ReachabilityRequests implements ReachabilityHandlers {
   }
 
   listenOnAllInterfaces(): Promise<Answer<'listenOnAllInterfaces'>> {
-    return this.#options.opener.reopen({ host: ALL_INTERFACES });
+    return this.#deps.opener.reopen({ host: ALL_INTERFACES });
   }
 
   setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Answer<'setNatTraversal'>> {
-    return this.#options.opener.reopen({ anywhere: isOn });
+    return this.#deps.opener.reopen({ anywhere: isOn });
   }
 }

@@ -33,14 +33,14 @@ const RECEIVED_CHARS_MAX = 64_000_000;
 
 type Node = Pick<Peer, 'sendPresence' | 'status' | 'setTraceListener'>;
 
-export interface TraceSharingOptions {
+export interface TraceSharingDeps {
   readonly isAllowed: () => boolean;
   /** {@link TraceSharing.traceSubscribers} has changed. */
   readonly onSubscribersChanged: () => void;
 }
 
 export class TraceSharing {
-  readonly #options: TraceSharingOptions;
+  readonly #deps: TraceSharingDeps;
   #peer: Node | null = null;
   /** The user's inspector window. */
   #window: PeerTraceListener | null = null;
@@ -56,8 +56,8 @@ export class TraceSharing {
   /** Members that are currently sharing, each with its expiry timer. */
   readonly #sharing = new Map<PeerId, Timer>();
 
-  constructor(options: TraceSharingOptions) {
-    this.#options = options;
+  constructor(deps: TraceSharingDeps) {
+    this.#deps = deps;
   }
 
   /** Whether any other member is sharing its trace. */
@@ -67,7 +67,7 @@ export class TraceSharing {
 
   /** The members that currently receive this peer's trace. */
   get traceSubscribers(): readonly PeerKey[] {
-    return this.#options.isAllowed() ? [...this.#members.keys()] : [];
+    return this.#deps.isAllowed() ? [...this.#members.keys()] : [];
   }
 
   /** Sets the group's running peer; null if there is none. */
@@ -91,7 +91,7 @@ export class TraceSharing {
   /** Applies changed settings. */
   applySettings(): void {
     this.#updateTracing('members');
-    this.#options.onSubscribersChanged();
+    this.#deps.onSubscribersChanged();
   }
 
   /** Handles a member's subscription or batch of events. */
@@ -113,7 +113,7 @@ export class TraceSharing {
     } else this.#members.delete(who);
     if ((timer === undefined) !== isSubscribed) return;
     this.#updateTracing('members');
-    this.#options.onSubscribersChanged();
+    this.#deps.onSubscribersChanged();
   }
 
   /**

@@ -5,18 +5,18 @@ import type { GroupArgs, TurnedAwayHandlers } from '../../../shared/ipc/requests
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { SettingsStore } from './settings-store.ts';
 
-interface TurnedAwayOptions {
+interface TurnedAwayDeps {
   readonly store: SettingsStore;
   readonly onCardChanged: () => void;
 }
 
 export class TurnedAwayList implements TurnedAwayHandlers {
   readonly #ref: GroupRef;
-  readonly #options: TurnedAwayOptions;
+  readonly #deps: TurnedAwayDeps;
 
-  constructor(ref: GroupRef, options: TurnedAwayOptions) {
+  constructor(ref: GroupRef, deps: TurnedAwayDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   onStatus({ turnedAway = [] }: PeerStatus): void {
@@ -30,10 +30,10 @@ export class TurnedAwayList implements TurnedAwayHandlers {
 
   /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
   #update(change: (stored: readonly StoredTurnedAway[]) => readonly StoredTurnedAway[]): void {
-    const stored = this.#options.store.group(this.#ref)?.turnedAway ?? [];
+    const stored = this.#deps.store.group(this.#ref)?.turnedAway ?? [];
     const turnedAway = change(stored);
     if (turnedAway === stored) return;
-    this.#options.store.updateGroupNow(this.#ref, { turnedAway });
-    this.#options.onCardChanged();
+    this.#deps.store.updateGroupNow(this.#ref, { turnedAway });
+    this.#deps.onCardChanged();
   }
 }

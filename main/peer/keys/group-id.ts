@@ -48,7 +48,7 @@ export interface GroupRoots {
   readonly fork: GroupFork | null;
 }
 
-export interface Group {
+export interface GroupIdentity {
   /** {@link GROUP_ID_BYTES}; in every invite. */
   readonly id: Uint8Array;
   /** The id before any fork, to which hashes and records are bound. Equals `id` if the group was never forked. */
@@ -56,7 +56,7 @@ export interface Group {
   readonly roots: GroupRoots;
 }
 
-export function createGroup(founder: PeerKey, isDirect = false): Group {
+export function createGroup(founder: PeerKey, isDirect = false): GroupIdentity {
   const salt = secureRandomBytes(SALT_BYTES);
   if (isDirect) salt.set(CHAT_MARK);
   return groupOf({ founder, salt, fork: null });
@@ -68,7 +68,7 @@ export function isChatRoots({ salt }: GroupRoots): boolean {
 }
 
 /** Derives a group's ids from its roots. */
-export function groupOf(roots: GroupRoots): Group {
+export function groupOf(roots: GroupRoots): GroupIdentity {
   const { fork, founder, salt } = roots;
   const name = encodeUtf8('lockstep group\0');
   const first = concatBytes(name, bytesOfHex(founder), salt);
@@ -79,7 +79,7 @@ export function groupOf(roots: GroupRoots): Group {
 }
 
 /** The group's current id, as a later fork records it. */
-export function formerIdOf({ id, roots: { fork, founder } }: Group): FormerGroupId {
+export function formerIdOf({ id, roots: { fork, founder } }: GroupIdentity): FormerGroupId {
   return fork === null ? { id, from: 1, by: founder } : { id, from: fork.from, by: fork.by };
 }
 

@@ -10,7 +10,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { SignedSubscription } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import { Alarm, monotonicNow, wallNow } from '../clock.ts';
-import { type Group, groupOf } from '../keys/group-id.ts';
+import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { admissionFor, type ParsedInviteLink } from '../keys/invite.ts';
 import { decodeCredentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
@@ -262,7 +262,7 @@ function legacySubscriptionOf({ content, owner }: SignedSubscription): Subscript
 export function groupOfWelcome(
   { group, sender, welcome }: Letter,
   sought: Uint8Array,
-): Group | null {
+): GroupIdentity | null {
   const decoded = welcome === null ? null : decodeCredentials(welcome.credentials);
   if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(group, sought))
     return null;

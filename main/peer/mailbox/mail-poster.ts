@@ -191,7 +191,7 @@ export class MailPoster {
     return null;
   }
 
-  /** Posts what is due once these relays have a token. Resolves with whether every one of its envelopes is on a relay. */
+  /** Waits for the relays' rate limit, then posts what is due. Resolves with whether every one of its envelopes is on a relay. */
   async #post(planned: Planned): Promise<boolean> {
     const { task, relays } = planned.job;
     const { onStored, roster, state } = this.#deps;

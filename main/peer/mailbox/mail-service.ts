@@ -12,7 +12,7 @@ import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { Alarm, monotonicNow } from '../clock.ts';
-import type { Group } from '../keys/group-id.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
@@ -55,7 +55,7 @@ export interface MailServiceDeps
   readonly invite: ParsedInviteLink | null;
   readonly presence: PeerOptions['presence'];
   /** Binds this peer to the group of a welcome, and starts its replica. */
-  readonly join: (group: Group) => Promise<void>;
+  readonly join: (group: GroupIdentity) => Promise<void>;
   /** Called with the read mark in a member's receipt. */
   readonly onReadReceipt: (who: PeerKey, readTo: Seq) => void;
 }

@@ -11,7 +11,7 @@ import {
   helloFrame,
   type ProofContent,
   VERSIONS,
-  WELCOME_FRAME,
+  CONFIRM_FRAME,
 } from './connection/handshake.ts';
 import { err, ok } from '../../../shared/result.ts';
 import { formatAddress } from '../addresses.ts';
@@ -244,7 +244,7 @@ describe('a client that knows the group id', () => {
 
   test.each<[string, (peer: RawPeer) => void]>([
     ['a frame longer than a HELLO can be', (p) => p.sendPayload(new Uint8Array(4_000))],
-    ['WELCOME before HELLO', (p) => p.write(WELCOME_FRAME)],
+    ['CONFIRM before HELLO', (p) => p.write(CONFIRM_FRAME)],
     ['a message before HELLO', (p) => p.send(numbered(1))],
     ['half a HELLO', (p) => p.sendPayload(helloFrame(p.hello).slice(4, 60))],
     ['a HELLO twice', (p) => [1, 2].forEach(() => p.write(helloFrame(p.hello)))],
@@ -308,13 +308,13 @@ test('long evidence in a refusal is sent only to peers that support it', async (
 });
 
 describe('an authenticated peer', () => {
-  test('cannot send WELCOME before it is authorised', async () => {
-    // The lower id sends WELCOME first; a higher one that does not wait is out of turn.
+  test('cannot send CONFIRM before it is authorised', async () => {
+    // The lower id sends CONFIRM first; a higher one that does not wait is out of turn.
     const judge = (): Promise<null> => new Promise(() => undefined);
     const a = await listening({ id: 1, firstEntryHash: secureRandomBytes(32), judge });
     const hostile = await raw(a, { id: 2 });
     await hostile.introduce();
-    hostile.write(WELCOME_FRAME);
+    hostile.write(CONFIRM_FRAME);
     expect(await hostile.outcome()).toBe('BAD_FRAME');
     expect(a.notes).toEqual([]);
   });
@@ -322,7 +322,7 @@ describe('an authenticated peer', () => {
   test.each<[string, (peer: RawPeer) => void]>([
     ['what does not decode', (p) => p.sendPayload(Uint8Array.of(1, 2, 3))],
     ['an unknown frame of the links', (p) => p.sendPayload(Uint8Array.of(0xff))],
-    ['a second WELCOME', (p) => p.write(WELCOME_FRAME)],
+    ['a second CONFIRM', (p) => p.write(CONFIRM_FRAME)],
     ['too long a frame', (p) => p.write(Uint8Array.of(1, 0, 0, 0, 0))],
   ])('that sends %s loses only its own connection', async (_what, misbehave) => {
     const a = await listening({ id: 1 });

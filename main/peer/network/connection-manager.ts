@@ -1,6 +1,6 @@
 /**
  * Listens and dials through a transport, and keeps one connection per pair of peers. If two processes have
- * two connections, the peer with the higher id chooses which to keep, because it sends WELCOME last. The connection that it chose first
+ * two connections, the peer with the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first
  * is kept for as long as it answers pings. The manager never interprets messages.
  */
 import { assert } from '../../../shared/assert.ts';
@@ -48,7 +48,7 @@ import {
   KEEP_ALIVE_MS,
   IDLE_TIMEOUT_MS,
 } from './limits.ts';
-import { type Group, groupOf } from '../keys/group-id.ts';
+import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
 import type { AuthenticatedPeer, ConnectionsOptions, Refusal } from './connections.ts';
 import { CircuitRelay } from './circuit-relay.ts';
 import type { SystemError } from './byte-stream.ts';
@@ -80,7 +80,7 @@ export class ConnectionManager {
   readonly #authorised = new WeakSet<Connection>();
   readonly #established = new Map<PeerId, ThrottledConnection>();
   readonly #owner: ConnectionOwner;
-  #group: Group | null;
+  #group: GroupIdentity | null;
   #listening: Listening | null = null;
   #stopWatching: () => void = () => undefined;
   #detachFromPages: (() => void) | undefined;
@@ -119,7 +119,7 @@ export class ConnectionManager {
       credentials: (knock) => options.credentials(knock),
       checkHello: (connection, hello) => this.#checkHello(connection, hello),
       proven: (connection) => void this.#authorise(connection),
-      onWelcome: (connection) => this.#onWelcome(connection),
+      onConfirm: (connection) => this.#onConfirm(connection),
       bytes: ({ hello }) => {
         if (hello !== null) options.handlers.bytes(hello.id);
       },
@@ -412,7 +412,7 @@ export class ConnectionManager {
     }
     this.#releaseSlot(connection);
     this.#authorised.add(connection);
-    await this.#welcomeOrRefuse(connection);
+    await this.#confirmOrRefuse(connection);
   }
 
   /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
@@ -432,10 +432,10 @@ export class ConnectionManager {
   }
 
   /**
-   * Refuses an authorised connection or sends WELCOME. The peer with the higher id waits for the other's WELCOME, and
+   * Refuses an authorised connection or sends CONFIRM. The peer with the higher id waits for the other's CONFIRM, and
    * then decides.
    */
-  async #welcomeOrRefuse(connection: Connection): Promise<void> {
+  async #confirmOrRefuse(connection: Connection): Promise<void> {
     const { peer } = connection;
     while (connection.state === 'proven' && peer !== null) {
       const refusal = this.#identityRefusal(connection, peer);
@@ -454,10 +454,10 @@ export class ConnectionManager {
         return;
       }
       const decidesLast = this.#options.self.id > peer.id;
-      if (decidesLast && !connection.hasReceivedWelcome) return;
+      if (decidesLast && !connection.hasReceivedConfirm) return;
       const older = this.#established.get(peer.id);
       if (older === undefined || (!decidesLast && sameProcess(older.peer, peer))) {
-        connection.welcome();
+        connection.confirm();
         if (decidesLast) this.#establish(connection, peer);
         return;
       }
@@ -524,15 +524,15 @@ export class ConnectionManager {
     return keepsId ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }
 
-  #onWelcome(connection: Connection): void {
+  #onConfirm(connection: Connection): void {
     const { peer } = connection;
     if (peer === null) return;
     if (this.#options.self.id > peer.id) {
-      if (this.#authorised.has(connection)) void this.#welcomeOrRefuse(connection);
+      if (this.#authorised.has(connection)) void this.#confirmOrRefuse(connection);
       return;
     }
-    if (!connection.hasSentWelcome) {
-      connection.refuse(badFrame('WELCOME out of turn'));
+    if (!connection.hasSentConfirm) {
+      connection.refuse(badFrame('CONFIRM out of turn'));
       return;
     }
     const older = this.#established.get(peer.id);

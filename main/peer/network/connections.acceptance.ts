@@ -12,7 +12,7 @@ import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { createGroup, type Group } from '../keys/group-id.ts';
+import { createGroup, type GroupIdentity } from '../keys/group-id.ts';
 import { createIdentity, createNonce, type Identity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
 import type { ConnectionRefused, ConnectionsOptions, Refusal } from './connections.ts';
@@ -25,7 +25,7 @@ export const overTls: CreateConnections = (options) =>
 
 /** One call of a handler. */
 export type RecordedConnectionEvent =
-  | { readonly kind: 'group'; readonly group: Group }
+  | { readonly kind: 'group'; readonly group: GroupIdentity }
   | { readonly kind: 'up'; readonly peer: ConnectedPeer }
   | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
   | { readonly kind: 'bytes'; readonly from: PeerId }
@@ -36,7 +36,7 @@ export type RecordedConnectionEvent =
 
 export interface TestPeerOptions {
   readonly id: PeerId;
-  readonly group?: Group | null;
+  readonly group?: GroupIdentity | null;
   readonly identity?: Identity;
   readonly nonce?: number;
   readonly port?: number;

@@ -12,7 +12,7 @@ import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../logger.ts';
-import type { Group } from '../keys/group-id.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { AttachEndpoint } from './pages/group-endpoint.ts';
 import type { TransportOwner } from './transport.ts';
@@ -106,7 +106,7 @@ export interface ConnectionRefused extends Refusal {
  */
 export interface ConnectionHandlers {
   /** A joining peer has learned its group from a seed. Called before `connected`. */
-  readonly groupLearned: (group: Group) => void;
+  readonly groupLearned: (group: GroupIdentity) => void;
   /** Both sides are authenticated. `features`: those that the other side announces. */
   readonly connected: (peer: ConnectedPeer, features: Features) => void;
   /**
@@ -151,7 +151,7 @@ export interface ConnectionsOptions {
   /** Identifies this process; a 32-bit number that differs at every start. */
   readonly nonce: number;
   /** Null for a joining peer, which learns the group from the first seed that belongs to it. */
-  readonly group: Group | null;
+  readonly group: GroupIdentity | null;
   /**
    * The KNOCK keys: group ids and the keys of join codes. A joining peer tries them at a seed; a member accepts them.
    * Must not reject.

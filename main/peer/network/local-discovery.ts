@@ -18,12 +18,12 @@ export interface DiscoveringPeer {
 export interface VisibleGroup {
   readonly id: string;
   readonly name: string;
-  /** Where join requests go. */
+  /** Where invite requests go. */
   readonly place: Address;
 }
 
 /** A person who asks to join a visible group. */
-export interface JoinRequester {
+export interface InviteRequester {
   readonly name: string;
   /** The short authentication string: four digits, which both screens show. */
   readonly number: string;
@@ -44,7 +44,7 @@ export interface LocalDiscovery {
    */
   readonly show: (
     name: string,
-    decide: (asker: JoinRequester) => Promise<string | null>,
+    decide: (asker: InviteRequester) => Promise<string | null>,
   ) => Promise<() => void>;
   readonly close: () => void;
 }

@@ -9,7 +9,7 @@ import { createLogger } from '../logger.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
-import { askToJoin } from './join-request.ts';
+import { askToJoin } from './invite-request.ts';
 import { MdnsDiscovery } from './discovery.ts';
 import { FakeMulticastNetwork } from './testing/fake-network.ts';
 import {

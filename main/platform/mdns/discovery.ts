@@ -8,14 +8,14 @@ import { hexOf } from '../../peer/bytes.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import type {
-  JoinRequester,
+  InviteRequester,
   LocalDiscovery,
   DiscoveringPeer,
   VisibleGroup,
 } from '../../peer/network/local-discovery.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
 import type { Logger } from '../../peer/logger.ts';
-import { answerJoinRequest } from './join-request.ts';
+import { answerInviteRequest } from './invite-request.ts';
 import { MemberBeacons } from './member-beacons.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 import { type MulticastSocket, type MulticastListener, MdnsSocket } from './mdns-socket.ts';
@@ -61,7 +61,7 @@ export class MdnsDiscovery implements LocalDiscovery {
   readonly #questions = new SourceRateLimiter(QUESTIONS_A_SECOND);
   /** The groups that this machine announces, by id. */
   readonly #shown = new Map<string, GroupAnnouncement>();
-  /** Closes the join-request listener of each announced group. */
+  /** Closes the invite-request listener of each announced group. */
   readonly #listeners = new Map<string, () => Promise<void>>();
   /** The groups that other hosts announce. */
   readonly #discovered = new Map<string, VisibleGroup & { readonly at: number }>();
@@ -101,7 +101,7 @@ export class MdnsDiscovery implements LocalDiscovery {
 
   async show(
     name: string,
-    decide: (asker: JoinRequester) => Promise<string | null>,
+    decide: (asker: InviteRequester) => Promise<string | null>,
   ): Promise<() => void> {
     const transport = new TlsTransport();
     const limiter = new ConnectionLimiter(() => performance.now());
@@ -109,7 +109,7 @@ export class MdnsDiscovery implements LocalDiscovery {
       { host: '0.0.0.0', port: 0 },
       {
         enter: (from, close) => limiter.enter(from, close),
-        accepted: (channel) => void answerJoinRequest(channel, decide),
+        accepted: (channel) => void answerInviteRequest(channel, decide),
         found: () => undefined,
         moved: () => undefined,
         failed: (why) => this.#options.log.warn('nearby-failed', { why }),

@@ -46,7 +46,7 @@ export interface GroupAnnouncement {
   /** 16 hexadecimal digits. */
   readonly id: string;
   readonly name: string;
-  /** The port for join requests. */
+  /** The port for invite requests. */
   readonly port: number;
 }
 

@@ -1,4 +1,4 @@
-/** LAN discovery: the start card's list of nearby groups, and the notice for incoming join requests. */
+/** LAN discovery: the start card's list of nearby groups, and the notice for incoming invite requests. */
 import { Radio, UserPlus } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import type { FormError, NearbyView } from '../../../shared/ipc/contract.ts';
@@ -73,7 +73,7 @@ export function NearbyGroups(props: {
   );
 }
 
-/** Status of a join request. */
+/** Status of an invite request. */
 function Asked(props: {
   readonly asked: NonNullable<NearbyView['asked']>;
   readonly onEnd: () => void;
@@ -114,10 +114,10 @@ export function DiscoverableToggle() {
 }
 
 /**
- * Notice for an incoming join request. It renders inside the topmost modal dialog, since everything outside is inert.
+ * Notice for an incoming invite request. It renders inside the topmost modal dialog, since everything outside is inert.
  */
-export function JoinRequestNotice() {
-  const { answerJoinRequest } = useActions();
+export function InviteRequestNotice() {
+  const { answerInviteRequest } = useActions();
   const asker = useChat((state) => state.app.nearby.asker);
   const groups = useChat((state) => state.app.groups);
   const dialog = useTopDialog();
@@ -127,7 +127,7 @@ export function JoinRequestNotice() {
   const answer = (isAccepted: boolean): void => {
     // The focused button is about to unmount.
     dialog?.focus();
-    void answerJoinRequest({ asker: asker.id, isAccepted });
+    void answerInviteRequest({ asker: asker.id, isAccepted });
   };
   const notice = (
     <div className="notice asker" role="alert">
@@ -143,6 +143,6 @@ export function JoinRequestNotice() {
     </div>
   );
   return (
-    <Banner kind="join-request">{dialog === null ? notice : createPortal(notice, dialog)}</Banner>
+    <Banner kind="invite-request">{dialog === null ? notice : createPortal(notice, dialog)}</Banner>
   );
 }

@@ -8,7 +8,7 @@ import { create } from 'zustand';
 /** Most urgent first. Questions precede the lasting states, which would hide them for days. */
 const PRIORITY = [
   // Another person, or the user, is waiting for a response.
-  'join-request',
+  'invite-request',
   'error',
   'install-steps',
   // Faults.

@@ -12,7 +12,7 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { HeaderWords } from './header-words.tsx';
+import { HeaderSubtitle } from './header-subtitle.tsx';
 import type { Sidebars } from './use-sidebars.ts';
 import './header-bar.css';
 
@@ -61,7 +61,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
           }}
         >
           <Avatars />
-          <HeaderWords health={health} />
+          <HeaderSubtitle health={health} />
         </button>
         {details.over && <p className="header-role">{role}</p>}
       </div>

@@ -14,7 +14,7 @@ import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { TraceSubscribersButton } from '../shell/header-bar.tsx';
-import { HeaderWords } from '../shell/header-words.tsx';
+import { HeaderSubtitle } from '../shell/header-subtitle.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 
 /** Items of the host's own for the menu, such as a browser's “Add to Home Screen”. */
@@ -46,7 +46,7 @@ export function TouchHeader(props: {
           aria-expanded={sides.details.shown}
           onClick={sides.details.toggle}
         >
-          <HeaderWords health={health} />
+          <HeaderSubtitle health={health} />
         </button>
       </div>
       <TraceSubscribersButton />

@@ -11,7 +11,7 @@ import {
 } from '../../../main/peer/groups/window/request-router.ts';
 import {
   WindowSession,
-  type WindowSessionOptions,
+  type WindowSessionDeps,
 } from '../../../main/peer/groups/window/window-session.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
@@ -268,7 +268,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageFacts,
-  ): Pick<WindowSessionOptions, 'manager' | 'user'> & {
+  ): Pick<WindowSessionDeps, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
     const [store, log, mailbox] = [this.#store, this.#log, this.#mailbox];

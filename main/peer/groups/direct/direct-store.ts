@@ -31,7 +31,7 @@ const inbox = v.object({
   fork: v.string(),
   invitations: v.array(invitation),
   blocks: v.array(block),
-  /** The user's other devices that have been sent the current answers. */
+  /** The user's other devices that know how the user has answered the chat invitations. */
   told: v.array(key),
   /** The answers and blocks are lost, so the invitations that are read again count as ignored. */
   hasLostAnswers: v.optional(v.boolean()),

@@ -7,7 +7,7 @@ import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { EarlyMessageStore } from '../../replica-host/commands/greetings.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-export interface EarlyMessagesOptions {
+export interface EarlyMessagesDeps {
   readonly store: SettingsStore;
   readonly onChanged: () => void;
   /** Lets a joining peer repeat its join request with the new text. */
@@ -15,12 +15,12 @@ export interface EarlyMessagesOptions {
 }
 
 export class EarlyMessages implements EarlyMessageStore {
-  readonly #options: EarlyMessagesOptions;
+  readonly #deps: EarlyMessagesDeps;
   #key: string;
 
-  constructor(ref: GroupRef, options: EarlyMessagesOptions) {
+  constructor(ref: GroupRef, deps: EarlyMessagesDeps) {
     this.#key = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
@@ -29,17 +29,17 @@ export class EarlyMessages implements EarlyMessageStore {
   }
 
   read(): readonly EarlyMessage[] {
-    return this.#options.store.early(this.#key);
+    return this.#deps.store.early(this.#key);
   }
 
   write(messages: readonly EarlyMessage[]): void {
-    this.#options.store.saveEarly(this.#key, messages);
-    this.#options.onChanged();
+    this.#deps.store.saveEarly(this.#key, messages);
+    this.#deps.onChanged();
   }
 
   add(text: string): void {
     this.write([...this.read(), { kind: 'queued', text }]);
-    this.#options.postGreetings();
+    this.#deps.postGreetings();
   }
 
   /** A greeting can't be deleted, since a member may have it already. */

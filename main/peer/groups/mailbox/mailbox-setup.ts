@@ -22,7 +22,7 @@ const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
 
-export interface MailboxSetupOptions {
+export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
   readonly supply: Supply | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
@@ -35,13 +35,13 @@ export interface MailboxSetupOptions {
 
 export class MailboxSetup implements MailboxHandlers {
   readonly #ref: GroupRef;
-  readonly #options: MailboxSetupOptions;
+  readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
-  constructor(ref: GroupRef, options: MailboxSetupOptions) {
+  constructor(ref: GroupRef, deps: MailboxSetupDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
@@ -96,25 +96,25 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   dismissMailboxOffer(): null {
-    this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
-    this.#options.onCardChanged();
+    this.#deps.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
+    this.#deps.onCardChanged();
     return null;
   }
 
   async probeRelays(): Promise<readonly RelayProbe[]> {
-    return (await (await this.#options.peer()?.whenRunning())?.mailbox.probe()) ?? [];
+    return (await (await this.#deps.peer()?.whenRunning())?.mailbox.probe()) ?? [];
   }
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#options.peer()?.latestInstance.mailbox.flush();
+    await this.#deps.peer()?.latestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
-    this.#options.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
+    this.#deps.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
@@ -124,7 +124,7 @@ export class MailboxSetup implements MailboxHandlers {
    * replaced: the group may want no public one.
    */
   async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
-    const { log, peer, store, supply } = this.#options;
+    const { log, peer, store, supply } = this.#deps;
     if (supply === null) return;
     const suspects = relays.filter(
       ({ detail, state, url }) => isRelayAtFault(state, detail) && supply.isCandidate(url),
@@ -156,7 +156,7 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   get #status(): PeerStatus['mailbox'] {
-    return this.#options.peer()?.status().mailbox;
+    return this.#deps.peer()?.status().mailbox;
   }
 
   get #usesFileServers(): boolean {
@@ -165,7 +165,7 @@ export class MailboxSetup implements MailboxHandlers {
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
   #supplyForAdmin(): Result<Supply, PeerError> {
-    const { peer, supply } = this.#options;
+    const { peer, supply } = this.#deps;
     const status = peer()?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
@@ -192,7 +192,7 @@ export class MailboxSetup implements MailboxHandlers {
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
-    const peer = await this.#options.peer()?.whenRunning();
+    const peer = await this.#deps.peer()?.whenRunning();
     if (peer === undefined) return notReady(t.errors.notOpen);
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);

@@ -14,7 +14,7 @@ import { notReady } from '../error-text.ts';
 import type { GroupFiles } from './group-files.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
-export interface ConversationQueriesOptions {
+export interface ConversationQueriesDeps {
   readonly peer: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
@@ -23,51 +23,51 @@ export interface ConversationQueriesOptions {
 }
 
 export class ConversationQueries implements QueryHandlers {
-  readonly #options: ConversationQueriesOptions;
+  readonly #deps: ConversationQueriesDeps;
 
-  constructor(options: ConversationQueriesOptions) {
-    this.#options = options;
+  constructor(deps: ConversationQueriesDeps) {
+    this.#deps = deps;
   }
 
   loadRows(args: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
-    return this.#options.conversation.ask({ kind: 'rows', ...args });
+    return this.#deps.conversation.ask({ kind: 'rows', ...args });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
-    return this.#options.conversation.ask({ kind: 'lists', limit });
+    return this.#deps.conversation.ask({ kind: 'lists', limit });
   }
 
   findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
-    return this.#options.conversation.ask({ kind: 'find', ids: messages });
+    return this.#deps.conversation.ask({ kind: 'find', ids: messages });
   }
 
   /** A message's attachment; null if it has none. */
   async fileOf(message: MessageId): Promise<Attachment | null> {
-    const pending = this.#options.conversation.pending.find(({ id }) => id === message)?.payload;
+    const pending = this.#deps.conversation.pending.find(({ id }) => id === message)?.payload;
     const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
     return (content?.kind === 'text' ? content.file : undefined) ?? null;
   }
 
   getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
-    void this.#options.files.findHolders(message);
-    return this.#options.conversation.ask({ kind: 'details', id: message });
+    void this.#deps.files.findHolders(message);
+    return this.#deps.conversation.ask({ kind: 'details', id: message });
   }
 
   async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
     const length = Math.max(0, to - from + 1);
-    const { history } = await this.#options.peer.whenRunning();
+    const { history } = await this.#deps.peer.whenRunning();
     return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
   }
 
   search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
-    const { conversation, peer } = this.#options;
+    const { conversation, peer } = this.#deps;
     const { members, topics = [] } = peer.status();
     const [names, hiders] = [windowNamesOf(members), pendingHidingsOf(conversation.pending)];
     return conversation.ask({ kind: 'search', ...args, names, topics, hiders });
   }
 
   findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {
-    return this.#options.conversation.ask({ kind: 'rowIndex', ...args });
+    return this.#deps.conversation.ask({ kind: 'rowIndex', ...args });
   }
 
   /** An export source over the final messages and the pending ones. */
@@ -75,7 +75,7 @@ export class ConversationQueries implements QueryHandlers {
     title: string,
     onRead: ExportSource['onRead'],
   ): Promise<Result<ExportSource, PeerError>> {
-    const { conversation, origin, peer } = this.#options;
+    const { conversation, origin, peer } = this.#deps;
     // A dummy search: only `isComplete` matters.
     const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
     if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
@@ -91,7 +91,7 @@ export class ConversationQueries implements QueryHandlers {
       rowCount: conversation.allTopics.rowCount,
       readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
-      pictures: pictureReadersOf(status, (message) => this.#options.files.completeFile(message)),
+      pictures: pictureReadersOf(status, (message) => this.#deps.files.completeFile(message)),
       readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
       findRows: (ids) => conversation.ask({ kind: 'find', ids }),
     };

@@ -9,7 +9,7 @@ import type { Peer } from '../../assembly/peer.ts';
 import { wallNow } from '../../clock.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
-export interface GroupInvitesOptions {
+export interface GroupInvitesDeps {
   readonly peer: PeerHandle;
   /** See `OpenGroup.run`. */
   readonly run: (
@@ -20,20 +20,20 @@ export interface GroupInvitesOptions {
 }
 
 export class GroupInvites implements InviteHandlers {
-  readonly #options: GroupInvitesOptions;
+  readonly #deps: GroupInvitesDeps;
 
-  constructor(options: GroupInvitesOptions) {
-    this.#options = options;
+  constructor(deps: GroupInvitesDeps) {
+    this.#deps = deps;
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.#options.run(({ membership }) => membership.makeInvite(terms));
+    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
     return made.ok ? ok(this.#withSiteLink(made.value)) : made;
   }
 
   getInvites(): Answer<'getInvites'> {
     const now = wallNow();
-    const { peer } = this.#options;
+    const { peer } = this.#deps;
     // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
     const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
     return peer.latestInstance.membership
@@ -46,7 +46,7 @@ export class GroupInvites implements InviteHandlers {
 
   /** Points the link at the site, so that it also works for people without Lockstep. */
   #withSiteLink(invite: InviteView): InviteView {
-    const site = this.#options.site();
+    const site = this.#deps.site();
     if (site === null || invite.link === null) return invite;
     return { ...invite, link: invitationPageUrl(site, invite.link) };
   }
@@ -54,12 +54,12 @@ export class GroupInvites implements InviteHandlers {
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async makeSingleUseLink(): Promise<string | null> {
     const terms = { uses: 1, until: wallNow() + DAY_MS };
-    const made = await this.#options.run(({ membership }) => membership.makeInvite(terms));
+    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
     return made.ok ? made.value.link : null;
   }
 
   /** An invite link with which the user can rejoin as a new member. */
   rejoinLink(): string | null {
-    return this.#options.peer.latestInstance.membership.rejoinLink();
+    return this.#deps.peer.latestInstance.membership.rejoinLink();
   }
 }

@@ -3,16 +3,16 @@ import type { PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Conversation } from '../conversation.ts';
-import { ConversationQueries, type ConversationQueriesOptions } from './conversation-queries.ts';
+import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { localised } from '../error-text.ts';
 import { GroupFiles } from './group-files.ts';
-import { GroupInvites, type GroupInvitesOptions } from './group-invites.ts';
-import { KeyVerification, type KeyVerificationOptions } from './key-verification.ts';
+import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
+import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
-type OpenGroupOptions = Omit<ConversationQueriesOptions, 'files'> &
-  Omit<GroupInvitesOptions, 'run'> &
-  KeyVerificationOptions;
+type OpenGroupOptions = Omit<ConversationQueriesDeps, 'files'> &
+  Omit<GroupInvitesDeps, 'run'> &
+  KeyVerificationDeps;
 
 export class OpenGroup {
   readonly conversation: Conversation;

@@ -40,7 +40,7 @@ import { formErrorFor } from './form-errors.ts';
 import { JoinProgress } from './join-progress.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
-export interface GroupOpenerOptions {
+export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly log: Logger;
@@ -121,7 +121,7 @@ const DATA_IS_GONE: PeerError = {
 
 export class GroupOpener {
   readonly #ref: GroupRef;
-  readonly #options: GroupOpenerOptions;
+  readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
   #phase: GroupPhase = { kind: 'opening' };
   #attempt: OpeningAttempt | null = null;
@@ -131,9 +131,9 @@ export class GroupOpener {
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
-  constructor(ref: GroupRef, options: GroupOpenerOptions, listener: GroupOpenerListener) {
+  constructor(ref: GroupRef, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
     this.#listener = listener;
   }
 
@@ -175,9 +175,7 @@ export class GroupOpener {
     };
     this.#attempt = attempt;
     this.#failure = null;
-    this.#options.earlyMessages.storeUnder(
-      inviteGroupId(this.prefill?.invite ?? null) ?? this.#ref,
-    );
+    this.#deps.earlyMessages.storeUnder(inviteGroupId(this.prefill?.invite ?? null) ?? this.#ref);
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt);
@@ -235,12 +233,12 @@ export class GroupOpener {
   }
 
   #stored(): GroupSettings | null {
-    return this.#options.store.group(this.#ref);
+    return this.#deps.store.group(this.#ref);
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
-    const { earlyMessages, store, log, openPeerHandle, presence } = this.#options;
+    const { earlyMessages, store, log, openPeerHandle, presence } = this.#deps;
     const data = store.folderOf(this.#ref);
     const onHolders = (file: FileState): void =>
       this.#onPeerEvent(attempt, { kind: 'file', ...file });
@@ -285,7 +283,7 @@ export class GroupOpener {
 
   /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
   #awaitsWelcome(): boolean {
-    const joins = this.#options.store.joins();
+    const joins = this.#deps.store.joins();
     return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
   }
 
@@ -353,7 +351,7 @@ export class GroupOpener {
    */
   async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
     const { openGroup, params, peer } = attempt;
-    this.#options.log.info('another-id', { id: params.profile.id });
+    this.#deps.log.info('another-id', { id: params.profile.id });
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
     if (this.#attempt !== attempt) return ok(null);
     const profile = { ...params.profile, id, name: null };
@@ -366,7 +364,7 @@ export class GroupOpener {
     const isCurrent = this.#attempt === attempt;
     const isStored = this.#stored() !== null;
     if (isCurrent) {
-      this.#options.log.error('group-ended', { code: error.code, message: error.message });
+      this.#deps.log.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
@@ -387,7 +385,7 @@ export class GroupOpener {
         prefill: prefillOf(params),
         deviceLink: params.isDevice === true ? params.inviteLink : null,
       };
-      this.#options.onOpenFailed();
+      this.#deps.onOpenFailed();
     }
     return err(formError);
   }
@@ -411,7 +409,7 @@ export class GroupOpener {
       return;
     }
     const openedAt = wallNow();
-    attempt.openGroup = this.#options.createOpenGroup(attempt, peer, ready, (error) =>
+    attempt.openGroup = this.#deps.createOpenGroup(attempt, peer, ready, (error) =>
       this.#onFatal(attempt, error),
     );
     const { conversation } = attempt.openGroup;
@@ -424,9 +422,9 @@ export class GroupOpener {
     const name =
       attempt.params.profile.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
     const self: PeerProfile = { id, name, host, port };
-    this.#options.store.rememberGroup({
+    this.#deps.store.rememberGroup({
       // The user may have muted or pinned the group while it was opening.
-      ...(this.#options.store.group(this.#ref) ?? {
+      ...(this.#deps.store.group(this.#ref) ?? {
         ...NEW_GROUP_SETTINGS,
         openedAt,
         activeAt: openedAt,
@@ -436,7 +434,7 @@ export class GroupOpener {
       ref: this.#ref,
       group: origin,
     });
-    this.#options.log.info('group-open', { group: origin, id, port });
+    this.#deps.log.info('group-open', { group: origin, id, port });
     const hasWaited =
       stored === null && this.#phase.kind === 'joining' && attempt.params.isDevice !== true;
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
@@ -459,7 +457,7 @@ export class GroupOpener {
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
   async #discard({ openGroup, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
-    const { store, log } = this.#options;
+    const { store, log } = this.#deps;
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
     if (this.#stored() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
   }

@@ -11,7 +11,7 @@ import type { Bookmark } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { findInGroup, searchInGroup } from './group-messages.ts';
 
-export interface MessageListingsOptions {
+export interface MessageListingsDeps {
   readonly manager: Pick<GroupManager, 'list'>;
   readonly store: Pick<SettingsStore, 'bookmarks'>;
   /** {@link MessageListings.version} has changed. */
@@ -28,14 +28,14 @@ const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
 ]);
 
 export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
-  readonly #options: MessageListingsOptions;
+  readonly #deps: MessageListingsDeps;
   #version = 0;
   #changes = 0;
   /** An answer has been given, and nothing has changed since. */
   #isCurrent = false;
 
-  constructor(options: MessageListingsOptions) {
-    this.#options = options;
+  constructor(deps: MessageListingsDeps) {
+    this.#deps = deps;
   }
 
   /** Grows when the last answer may be outdated. */
@@ -51,7 +51,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
 
   getBookmarks({ limit }: Args<'getBookmarks'>): Promise<MessageListing> {
     return this.#watched(async () => {
-      const { manager, store } = this.#options;
+      const { manager, store } = this.#deps;
       const all = store.bookmarks().toReversed();
       const messages: ListedMessage[] = [];
       // A bookmark yields nothing if its message is deleted or hidden, so one page of them may not be enough.
@@ -68,7 +68,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
 
   searchAllGroups({ limit, query }: Args<'searchAllGroups'>): Promise<MessageListing> {
     return this.#watched(async () => {
-      const groups = this.#options.manager.list();
+      const groups = this.#deps.manager.list();
       const found = await Promise.all(
         groups.map((group) => searchInGroup(group, query, limit + 1)),
       );
@@ -88,7 +88,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       group.overview.removeBookmarks(erased);
       for (const message of messages) found.set(`${group.ref} ${message.id}`, message);
     };
-    await Promise.all(this.#options.manager.list().map(read));
+    await Promise.all(this.#deps.manager.list().map(read));
     return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);
   }
 
@@ -104,7 +104,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   #invalidate(): void {
     this.#isCurrent = false;
     this.#version += 1;
-    this.#options.onOutdated();
+    this.#deps.onOutdated();
   }
 }
 

@@ -11,7 +11,7 @@ import { wallNow } from '../../clock.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
-export interface OverviewStateOptions {
+export interface OverviewStateDeps {
   readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupNow'>;
   readonly markAllRead: () => void;
   readonly emit: (event: GroupEvent) => void;
@@ -21,11 +21,11 @@ export interface OverviewStateOptions {
 
 export class OverviewState implements OverviewStateHandlers {
   readonly #ref: GroupRef;
-  readonly #options: OverviewStateOptions;
+  readonly #deps: OverviewStateDeps;
 
-  constructor(ref: GroupRef, options: OverviewStateOptions) {
+  constructor(ref: GroupRef, deps: OverviewStateDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
@@ -41,7 +41,7 @@ export class OverviewState implements OverviewStateHandlers {
 
   markUnread({ isOn }: GroupArgs<'markUnread'>): null {
     this.#set({ isMarkedUnread: isOn });
-    if (!isOn) this.#options.markAllRead();
+    if (!isOn) this.#deps.markAllRead();
     return null;
   }
 
@@ -66,12 +66,12 @@ export class OverviewState implements OverviewStateHandlers {
 
   /** The group's saved messages. */
   get saved(): readonly MessageId[] {
-    const own = this.#options.store.bookmarks().filter(({ group }) => group === this.#ref);
+    const own = this.#deps.store.bookmarks().filter(({ group }) => group === this.#ref);
     return own.map(({ message }) => message);
   }
 
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
-    const { store, emit } = this.#options;
+    const { store, emit } = this.#deps;
     if (!isOn) this.removeBookmarks([message]);
     if (!isOn || this.#stored === null || this.saved.includes(message)) return true;
     if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
@@ -81,7 +81,7 @@ export class OverviewState implements OverviewStateHandlers {
   }
 
   removeBookmarks(messages: readonly MessageId[]): void {
-    const { store, emit } = this.#options;
+    const { store, emit } = this.#deps;
     const removed = new Set(messages);
     const all = store.bookmarks();
     const kept = all.filter(({ group, message }) => group !== this.#ref || !removed.has(message));
@@ -91,12 +91,12 @@ export class OverviewState implements OverviewStateHandlers {
   }
 
   get #stored(): GroupSettings | null {
-    return this.#options.store.group(this.#ref);
+    return this.#deps.store.group(this.#ref);
   }
 
   #set(marks: GroupChange): void {
-    this.#options.store.updateGroupNow(this.#ref, marks);
-    this.#options.onCardChanged();
+    this.#deps.store.updateGroupNow(this.#ref, marks);
+    this.#deps.onCardChanged();
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../../../shared/view/changes.ts';
 import { messageSummaryOf } from '../../../../shared/view/row-text.ts';
 import { wallNow } from '../../clock.ts';
-import type { UnreadTracker, UnreadTrackerOptions } from './unread-tracker.ts';
+import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
 
 /** While the peer catches up, a message older than this counts as missed. */
 const MISSED_AFTER_MS = 60_000;
@@ -28,10 +28,7 @@ export interface UnreadMessage extends MessageSummary {
   readonly isInOtherTopic: boolean;
 }
 
-export interface IncomingMessagesOptions extends Pick<
-  UnreadTrackerOptions,
-  'self' | 'topicReadState'
-> {
+export interface IncomingMessagesDeps extends Pick<UnreadTrackerDeps, 'self' | 'topicReadState'> {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
   /** Called once for each new unread message from another member. */
@@ -50,32 +47,32 @@ interface ConversationAccess {
 }
 
 export class IncomingMessages {
-  readonly #options: IncomingMessagesOptions;
+  readonly #deps: IncomingMessagesDeps;
   readonly #conversation: ConversationAccess;
   /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
   readonly #deleted = new Map<MessageId, PersonKey>();
   /** Messages that an admin has hidden since the group was opened. */
   readonly #hidden = new Set<MessageId>();
 
-  constructor(options: IncomingMessagesOptions, conversation: ConversationAccess) {
-    this.#options = options;
+  constructor(deps: IncomingMessagesDeps, conversation: ConversationAccess) {
+    this.#deps = deps;
     this.#conversation = conversation;
   }
 
   /** Reports another member's new message, edit, deletion or hiding. */
   report(message: PendingMessage): void {
-    if (message.author === this.#options.self) return;
+    if (message.author === this.#deps.self) return;
     const { changes, rows } = foldPending([message]);
     for (const change of [...changes.values()].flat()) {
       if (!isCorrection(change)) continue;
       if (change.kind === 'hiding') {
         // Final entries arrive here without a permission check.
-        if (!this.#options.isAdmin(change.author)) continue;
+        if (!this.#deps.isAdmin(change.author)) continue;
         if (change.isHidden) this.#hidden.add(change.message);
         else this.#hidden.delete(change.message);
       }
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
-      this.#options.onCorrection(change);
+      this.#deps.onCorrection(change);
     }
     for (const row of rows)
       if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
@@ -84,7 +81,7 @@ export class IncomingMessages {
 
   async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, re, sentAt } = row;
-    const { isBehind, self } = this.#options;
+    const { isBehind, self } = this.#deps;
     // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
     let isMention = isMentioned(row, self);
@@ -92,12 +89,12 @@ export class IncomingMessages {
     if (!isMention && re !== undefined)
       isMention = (await this.#conversation.authorOf(re)) === self;
     const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
-    const isMuted = !isMention && this.#options.topicReadState().muted.includes(row.topic ?? '');
+    const isMuted = !isMention && this.#deps.topicReadState().muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
     if (isMention && this.#conversation.isPending(message))
       this.#conversation.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = !this.#conversation.showsTopic(row.topic);
-    this.#options.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
+    this.#deps.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
   }
 }

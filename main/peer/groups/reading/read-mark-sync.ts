@@ -15,7 +15,7 @@ import type { Entry } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
 
-export interface ReadMarkSyncOptions {
+export interface ReadMarkSyncDeps {
   readonly lastStatus: () => PeerStatus | null;
   /** Gets the status for entries that become final before the first status event. */
   readonly pollStatus: () => PeerStatus | undefined;
@@ -31,15 +31,15 @@ export interface ReadMarkSyncOptions {
 }
 
 export class ReadMarkSync {
-  readonly #options: ReadMarkSyncOptions;
+  readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the last position that it was sent or has sent. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
   #ownDevices: ReadonlySet<PeerKey> = new Set();
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
-  constructor(options: ReadMarkSyncOptions) {
-    this.#options = options;
+  constructor(deps: ReadMarkSyncDeps) {
+    this.#deps = deps;
   }
 
   get hasOtherDevice(): boolean {
@@ -77,7 +77,7 @@ export class ReadMarkSync {
   }
 
   adopt(marks: ReadMarks): void {
-    if (!this.#options.raise(marks)) return;
+    if (!this.#deps.raise(marks)) return;
     this.wasLastReadElsewhere = true;
     this.#reportsReadElsewhere = true;
     // Forwarded, because two phones are connected only through a computer.
@@ -89,7 +89,7 @@ export class ReadMarkSync {
    * topics, since a message in one topic implies nothing about the others.
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
-    const status = this.#options.lastStatus() ?? this.#options.pollStatus();
+    const status = this.#deps.lastStatus() ?? this.#deps.pollStatus();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
@@ -97,7 +97,7 @@ export class ReadMarkSync {
 
   /** Whether the user has written this pending text on another device. */
   isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
-    const status = this.#options.lastStatus();
+    const status = this.#deps.lastStatus();
     const isOwn = status !== null && author === selfOf(status);
     return (
       isOwn &&
@@ -126,16 +126,16 @@ export class ReadMarkSync {
     if (!this.#reportsReadElsewhere) return;
     const unread = count();
     this.#reportsReadElsewhere = unread > 0;
-    this.#options.onReadElsewhere(unread);
+    this.#deps.onReadElsewhere(unread);
   }
 
   #send(): void {
     if (this.#connected.size === 0) return;
-    const seq = this.#options.readTo();
+    const seq = this.#deps.readTo();
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#options.send(seq, device.id);
+      this.#deps.send(seq, device.id);
     }
   }
 }

@@ -14,7 +14,7 @@ import type { SentElsewhere } from '../../view/view-messages.ts';
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
 
-export interface ReadStateOptions {
+export interface ReadStateDeps {
   readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'updateGroupLater'>;
   /** Null while the group is not open. */
   readonly conversation: () => Conversation | null;
@@ -38,16 +38,16 @@ function highest<Mark extends Seq | MessageId>(
 
 export class ReadState implements ReadStateHandlers {
   readonly #ref: GroupRef;
-  readonly #options: ReadStateOptions;
+  readonly #deps: ReadStateDeps;
 
-  constructor(ref: GroupRef, options: ReadStateOptions) {
+  constructor(ref: GroupRef, deps: ReadStateDeps) {
     this.#ref = ref;
-    this.#options = options;
+    this.#deps = deps;
   }
 
   markRead({ seq, topic }: GroupArgs<'markRead'>): null {
     // The sequence numbers on screen may belong to other messages by now.
-    if (this.#options.isRendererStale()) return null;
+    if (this.#deps.isRendererStale()) return null;
     if (topic !== undefined) {
       void this.#markReadIn(topic, seq);
       return null;
@@ -59,16 +59,16 @@ export class ReadState implements ReadStateHandlers {
     const known = this.#stored()?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
     this.#save({ readTo, ...((readPending ?? known) && { readPending }) });
-    this.#options.onRead();
+    this.#deps.onRead();
     return null;
   }
 
   async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
     const conversation = this.#conversation;
-    if (conversation === null || this.#options.isRendererStale()) return null;
+    if (conversation === null || this.#deps.isRendererStale()) return null;
     const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
     const read = conversation.pending.slice(0, end).map(({ author, id }) => [author, id] as const);
-    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#options.onRead();
+    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#deps.onRead();
     await conversation.unread.recount();
     const unread = conversation.unread.inView;
     return unread && unread.count + (unread.pending?.length ?? 0);
@@ -121,7 +121,7 @@ export class ReadState implements ReadStateHandlers {
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#options.store.muteTopic(this.#ref, topic, isMuted);
+    this.#deps.store.muteTopic(this.#ref, topic, isMuted);
     await this.#conversation?.unread.recount();
     return null;
   }
@@ -139,14 +139,14 @@ export class ReadState implements ReadStateHandlers {
   }
 
   #save(change: GroupChange): void {
-    this.#options.store.updateGroupLater(this.#ref, change);
+    this.#deps.store.updateGroupLater(this.#ref, change);
   }
 
   #stored(): GroupSettings | null {
-    return this.#options.store.group(this.#ref);
+    return this.#deps.store.group(this.#ref);
   }
 
   get #conversation(): Conversation | null {
-    return this.#options.conversation();
+    return this.#deps.conversation();
   }
 }

@@ -24,7 +24,7 @@ export interface TopicReadState {
   readonly muted: readonly TopicId[];
 }
 
-export interface UnreadTrackerOptions {
+export interface UnreadTrackerDeps {
   readonly self: PersonKey;
   /** The commit index when the group was opened. */
   readonly commit: Seq;
@@ -63,7 +63,7 @@ interface MessageSource {
 }
 
 export class UnreadTracker {
-  readonly #options: UnreadTrackerOptions;
+  readonly #deps: UnreadTrackerDeps;
   readonly #source: MessageSource;
   /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
@@ -85,28 +85,28 @@ export class UnreadTracker {
   readonly #updates = { arrived: 0, counted: 0 };
   #isClosed = false;
 
-  constructor(options: UnreadTrackerOptions, source: MessageSource) {
-    this.#options = options;
+  constructor(deps: UnreadTrackerDeps, source: MessageSource) {
+    this.#deps = deps;
     this.#source = source;
-    this.#readTo = options.readTo ?? options.commit;
-    this.#hasViewed = options.readTo !== null;
+    this.#readTo = deps.readTo ?? deps.commit;
+    this.#hasViewed = deps.readTo !== null;
   }
 
   /** Marks those of `pending` as read that `marks` cover; by default the marks that were stored when the group was opened. */
-  applyPendingMarks(pending: readonly PendingMessage[], marks = this.#options.readPending): void {
+  applyPendingMarks(pending: readonly PendingMessage[], marks = this.#deps.readPending): void {
     for (const message of pending)
       if (wasReadWhilePending(message, marks)) this.#readPending.add(message.id);
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
   trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
-    if (isDetached === true && sentAt < this.#options.joinedAt()) this.#alreadySeen.add(id);
+    if (isDetached === true && sentAt < this.#deps.joinedAt()) this.#alreadySeen.add(id);
   }
 
   /** Records that a pending message mentions or replies to the user. */
   trackMention(id: MessageId): void {
     this.#mentions.add(id);
-    this.#options.onCounted();
+    this.#deps.onCounted();
   }
 
   /** Call when a message has its final row, and is no longer pending. */
@@ -135,7 +135,7 @@ export class UnreadTracker {
    * message has no seq, so its timestamp is compared instead.
    */
   wasShownEarlier(message: PendingMessage): boolean {
-    const { activeAt = 0, commit, readPending, readTo } = this.#options;
+    const { activeAt = 0, commit, readPending, readTo } = this.#deps;
     if (commit > 0 || (readTo ?? 0) === 0) return false;
     return message.isDetached === true
       ? message.sentAt <= activeAt
@@ -154,7 +154,7 @@ export class UnreadTracker {
 
   /** The sequence number of the user's admission. Earlier messages are history and never unread. */
   get joined(): Seq {
-    this.#joined ??= this.#options.joined();
+    this.#joined ??= this.#deps.joined();
     return this.#joined ?? Number.MAX_SAFE_INTEGER;
   }
 
@@ -171,7 +171,7 @@ export class UnreadTracker {
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
   get total(): Pick<Unread, 'count' | 'mentions'> {
-    const { muted } = this.#options.topicReadState();
+    const { muted } = this.#deps.topicReadState();
     const pending = this.#unreadPending.filter(
       ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
     );
@@ -190,7 +190,7 @@ export class UnreadTracker {
 
   get #unreadPending(): readonly PendingMessageRow[] {
     const [{ self }, sentElsewhereAt] = [
-      this.#options,
+      this.#deps,
       this.#pendingSentElsewhere?.sentAt ?? -Infinity,
     ];
     return this.#source
@@ -207,7 +207,7 @@ export class UnreadTracker {
 
   /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
-    const { isSentElsewhere } = this.#options;
+    const { isSentElsewhere } = this.#deps;
     const text = isSentElsewhere && this.#source.folded().messages.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
@@ -248,11 +248,11 @@ export class UnreadTracker {
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
     const { ask } = this.#source.view();
-    const { topics, ...readState } = this.#options.topicReadState();
+    const { topics, ...readState } = this.#deps.topicReadState();
     const query = {
       after: this.unreadAfterSeq,
-      sentElsewhere: this.#pendingSentElsewhere ?? this.#options.sentElsewhere?.(),
-      self: this.#options.self,
+      sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
+      self: this.#deps.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(
         (id) => !this.#source.pending.has(id) || this.#source.unprojected.has(id),
@@ -267,7 +267,7 @@ export class UnreadTracker {
       topics.length === 0 ? {} : ask({ kind: 'unread-in', ...query, topics }),
     ]);
     this.#updates.counted = arrived;
-    if (!this.#isClosed) this.#options.onCounted();
+    if (!this.#isClosed) this.#deps.onCounted();
   }
 
   recountSoon(): void {

@@ -23,7 +23,7 @@ export function obstacleToRecovery({ group, status }: OpenGroupSnapshot): Uncove
   return members.length > 0 ? { name, why: 'too-old', members } : null;
 }
 
-/** The user's recovery invites that still admit. */
+/** The user's recovery invites that are still valid. */
 export function recoveryInvitesIn({ peer }: OpenGroupSnapshot): readonly InviteView[] {
   const now = wallNow();
   return peer.devices

@@ -4,10 +4,10 @@ import { accountName } from '../../../platform/account-name.ts';
 import { createLogger } from '../../../platform/logger.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { GroupManager, type GroupManagerOptions } from '../group-manager.ts';
+import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
 import type { PeerOpener } from '../peer-handle.ts';
 import { SuspendablePeers } from '../suspendable-peer.ts';
-import { WindowSession, type WindowSessionOptions } from '../window/window-session.ts';
+import { WindowSession, type WindowSessionDeps } from '../window/window-session.ts';
 import { localViews } from './local-views.ts';
 import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import { UserState } from '../user-state.ts';
@@ -17,7 +17,7 @@ const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
 
 /** The options that a test overrides; the rest are stubs. */
-type Given = Partial<GroupManagerOptions & WindowSessionOptions>;
+type Given = Partial<GroupManagerDeps & WindowSessionDeps>;
 
 export function createGroupFixture(
   open: PeerOpener<Peer>,
@@ -67,7 +67,7 @@ export function createGroupFixture(
 export function openSession(
   manager: GroupManager,
   store: SettingsStore,
-  given: Partial<WindowSessionOptions> & Pick<WindowSessionOptions, 'user'>,
+  given: Partial<WindowSessionDeps> & Pick<WindowSessionDeps, 'user'>,
 ): WindowSession {
   const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
   const discovery = { ...asking, hide: nothing, show: later };

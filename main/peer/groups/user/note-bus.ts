@@ -22,7 +22,7 @@ export interface ParsedNote<Content> extends Omit<Note, 'content'> {
   readonly content: Content;
 }
 
-export interface NoteBusOptions<Content> {
+export interface NoteBusDeps<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
   readonly cursorOf: (via: OpenGroupSnapshot) => NoteCursor;
@@ -46,11 +46,11 @@ interface Subscription {
 }
 
 export class NoteBus<Content> {
-  readonly #options: NoteBusOptions<Content>;
+  readonly #deps: NoteBusDeps<Content>;
   readonly #subscriptions = new Map<GroupRef, Subscription>();
 
-  constructor(options: NoteBusOptions<Content>) {
-    this.#options = options;
+  constructor(deps: NoteBusDeps<Content>) {
+    this.#deps = deps;
   }
 
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
@@ -70,12 +70,12 @@ export class NoteBus<Content> {
   /** Resolves once every note that the group has stored by now is handled. */
   async catchUp(via: OpenGroupSnapshot): Promise<void> {
     const query = { from: this.#firstUnread(via) };
-    for (const note of await via.peer.notes.read(this.#options.channel, query))
+    for (const note of await via.peer.notes.read(this.#deps.channel, query))
       this.#deliver(via, note);
   }
 
   async #subscribe(via: OpenGroupSnapshot): Promise<void> {
-    const { channel, onNews, onRead } = this.#options;
+    const { channel, onNews, onRead } = this.#deps;
     const { group, peer } = via;
     const subscription: Subscription = { peer, held: new Map() };
     this.#subscriptions.set(group.ref, subscription);
@@ -93,7 +93,7 @@ export class NoteBus<Content> {
   }
 
   #firstUnread(via: OpenGroupSnapshot): Seq {
-    const { fork, from } = this.#options.cursorOf(via);
+    const { fork, from } = this.#deps.cursorOf(via);
     return (fork ?? via.id) === via.status.groupId ? from : 1;
   }
 
@@ -106,7 +106,7 @@ export class NoteBus<Content> {
 
   /** A note that causes an error must not hide those after it. */
   #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
-    const { channel, handle, log, schema } = this.#options;
+    const { channel, handle, log, schema } = this.#deps;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';
     try {

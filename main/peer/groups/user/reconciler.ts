@@ -2,7 +2,7 @@
 import type { Logger } from '../../logger.ts';
 import { withTimeout } from '../../with-timeout.ts';
 
-export interface ReconcilerOptions {
+export interface ReconcilerDeps {
   /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
   readonly reconcile: () => Promise<void>;
   /** Called after each command and each reconciliation. */
@@ -13,12 +13,12 @@ export interface ReconcilerOptions {
 }
 
 export class Reconciler {
-  readonly #options: ReconcilerOptions;
+  readonly #deps: ReconcilerDeps;
   #queue: Promise<unknown> = Promise.resolve();
   #isQueued = false;
 
-  constructor(options: ReconcilerOptions) {
-    this.#options = options;
+  constructor(deps: ReconcilerDeps) {
+    this.#deps = deps;
   }
 
   /** Queues a reconciliation, unless one is waiting. */
@@ -27,10 +27,8 @@ export class Reconciler {
     this.#isQueued = true;
     this.#enqueue(() => {
       this.#isQueued = false;
-      return this.#options.reconcile();
-    }).catch((error: unknown) =>
-      this.#options.log.error('reconcile-failed', { why: String(error) }),
-    );
+      return this.#deps.reconcile();
+    }).catch((error: unknown) => this.#deps.log.error('reconcile-failed', { why: String(error) }));
   }
 
   /** Queues a command, and a reconciliation after it. */
@@ -39,7 +37,7 @@ export class Reconciler {
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    const { save, turnMs } = this.#options;
+    const { save, turnMs } = this.#deps;
     const done = this.#queue.then(work).finally(save);
     const ended = done.catch(() => null);
     this.#queue = turnMs === undefined ? ended : this.#queue.then(() => withTimeout(ended, turnMs));

@@ -19,7 +19,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
-export interface ComposerStateOptions {
+export interface ComposerStateDeps {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly store: SettingsStore;
   readonly onDraftChanged: () => void;
@@ -27,12 +27,12 @@ export interface ComposerStateOptions {
 }
 
 export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
-  readonly #options: ComposerStateOptions;
+  readonly #deps: ComposerStateDeps;
   /** By {@link draftKey}. */
   readonly #drafts = new Map<string, ComposerDraft>();
 
-  constructor(options: ComposerStateOptions) {
-    this.#options = options;
+  constructor(deps: ComposerStateDeps) {
+    this.#deps = deps;
   }
 
   async sendText({
@@ -41,63 +41,63 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     text,
     topic,
   }: Args<'sendText'>): Promise<Answer<'sendText'>> {
-    const open = this.#options.manager.get(ref)?.open ?? null;
+    const open = this.#deps.manager.get(ref)?.open ?? null;
     if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
     const sent = open.run(({ messages }) =>
       messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
     );
     // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
-    const isInTopic = this.#options.store.group(ref)?.topic !== undefined;
+    const isInTopic = this.#deps.store.group(ref)?.topic !== undefined;
     return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
   }
 
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
-    this.#options.manager.get(ref)?.earlyMessages.add(text);
-    this.#options.onEarlyMessagesChanged();
+    this.#deps.manager.get(ref)?.earlyMessages.add(text);
+    this.#deps.onEarlyMessagesChanged();
     this.sendEarlyMessages(ref);
     return null;
   }
 
   deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
-    this.#options.manager.get(ref)?.earlyMessages.delete(index);
-    this.#options.onEarlyMessagesChanged();
+    this.#deps.manager.get(ref)?.earlyMessages.delete(index);
+    this.#deps.onEarlyMessagesChanged();
     return null;
   }
 
   /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
   sendEarlyMessages(ref: GroupRef): void {
-    const session = this.#options.manager.get(ref);
+    const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'open') return;
     session.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
   }
 
   /** Persists a draft, even while its group is closing. */
   saveDraft({ group: ref, text, topic }: Args<'saveDraft'>): null {
-    const session = this.#options.manager.get(ref);
+    const session = this.#deps.manager.get(ref);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
     session.presences.setTyping(text !== '');
     this.#draftOf(ref, topic).setText(text);
-    this.#options.onDraftChanged();
+    this.#deps.onDraftChanged();
     return null;
   }
 
   returnToDraft({ group: ref, text, topic }: Args<'returnToDraft'>): null {
-    if (this.#options.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
-    this.#options.onDraftChanged();
+    if (this.#deps.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
+    this.#deps.onDraftChanged();
     return null;
   }
 
   /** Persists the draft's target: the message that it replies to or edits. */
   saveDraftTarget({ draftTarget, group: ref, topic }: Args<'saveDraftTarget'>): null {
-    const session = this.#options.manager.get(ref);
+    const session = this.#deps.manager.get(ref);
     if (session === null) return null;
     session.presences.setTyping(
       draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
-    this.#options.store.saveDraftTarget(ref, draftTarget, topic);
-    void dropDeletedEdits(this.#options.store, session);
+    this.#deps.store.saveDraftTarget(ref, draftTarget, topic);
+    void dropDeletedEdits(this.#deps.store, session);
     return null;
   }
 
@@ -117,13 +117,13 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
     const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new ComposerDraft(this.#options.store, ref, topic);
+    const known = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.store, ref, topic);
     this.#drafts.set(key, known);
     return known;
   }
 
   #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
-    const { store } = this.#options;
+    const { store } = this.#deps;
     const shownTopic = store.group(ref)?.topic;
     const draftTopics = store
       .draftTopics(ref)
@@ -135,7 +135,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
 
   /** A fork may have dropped topics. Their drafts move to the view of all topics. */
   moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
-    const { store } = this.#options;
+    const { store } = this.#deps;
     for (const topic of store.draftTopics(ref)) {
       if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
       const orphan = this.#draftOf(ref, topic);

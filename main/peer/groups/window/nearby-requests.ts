@@ -31,7 +31,7 @@ export function createNearbyHandlers({ discovery, manager }: NearbyOptions): Nea
       discovery.search();
       return null;
     },
-    answerJoinRequest: ({ asker, isAccepted }) => {
+    answerInviteRequest: ({ asker, isAccepted }) => {
       discovery.answer(asker, isAccepted);
       return null;
     },

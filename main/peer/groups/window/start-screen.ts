@@ -33,7 +33,7 @@ import type { SettingsStore } from '../settings-store.ts';
 import type { UserState } from '../user-state.ts';
 import type { ComposerState } from './composer-state.ts';
 
-export interface StartScreenOptions {
+export interface StartScreenDeps {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
   readonly user: UserState;
@@ -57,17 +57,17 @@ function notAnInvitation(): FormError {
 }
 
 export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
-  readonly #options: StartScreenOptions;
+  readonly #deps: StartScreenDeps;
   readonly #window: OwningWindow;
   #prefill: Prefill;
   #view: StartView;
 
-  constructor(options: StartScreenOptions, window: OwningWindow) {
-    this.#options = options;
+  constructor(deps: StartScreenDeps, window: OwningWindow) {
+    this.#deps = deps;
     this.#window = window;
-    this.#prefill = options.prefill;
+    this.#prefill = deps.prefill;
     const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
-    this.#view = { proposed, invite: '', isCopied: false, error: null, version: options.version };
+    this.#view = { proposed, invite: '', isCopied: false, error: null, version: deps.version };
   }
 
   get view(): StartView {
@@ -114,17 +114,17 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Returns to the start screen with the values that the user had entered. */
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
-    const group = this.#options.manager.get(ref);
+    const group = this.#deps.manager.get(ref);
     if (group?.phase.kind !== 'joining') return null;
     group.earlyMessages.write([]);
     if (this.#window.selected === ref) this.showForm(group.opener.prefill ?? {});
-    await this.#options.manager.drop(group);
+    await this.#deps.manager.drop(group);
     return null;
   }
 
   /** Prefills the start screen to rejoin a group as a new member. */
   joinAgain({ group }: Args<'joinAgain'>): null {
-    const link = this.#options.manager.get(group)?.open?.invites.rejoinLink() ?? null;
+    const link = this.#deps.manager.get(group)?.open?.invites.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
     return null;
   }
@@ -138,7 +138,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
     const { by = '', group, name, people, relays, seeds } = invite.value;
-    const known = this.#options.manager.findByInvite(link)?.ref ?? null;
+    const known = this.#deps.manager.findByInvite(link)?.ref ?? null;
     return ok({
       group: hexOf(group),
       name,
@@ -164,7 +164,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async showInvite(invite: string): Promise<void> {
     if (linksDevice(invite)) {
-      const opened = await this.#options.user.devices.openDeviceLink({ link: invite });
+      const opened = await this.#deps.user.devices.openDeviceLink({ link: invite });
       if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
       else if (this.#window.selected === null) this.showForm({});
       return;
@@ -193,12 +193,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   backToForm(group: GroupSession): void {
     const { failure } = group.opener;
     if (failure !== null) this.showForm(failure.prefill, failure.error);
-    void this.#options.manager.drop(group);
+    void this.#deps.manager.drop(group);
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
   async propose(): Promise<NewIdentity> {
-    const { accountName, store } = this.#options;
+    const { accountName, store } = this.#deps;
     const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
     this.#view = { ...this.#view, proposed };
     this.#window.onGroupsChanged();
@@ -209,7 +209,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     requested: NewIdentity,
     route: JoinRoute,
   ): Promise<Result<null, FormError>> {
-    const { store, manager } = this.#options;
+    const { store, manager } = this.#deps;
     const waiting = this.#joinsTo(route.invite).find(
       ({ id, invite, isDevice }) =>
         inviteHasRelays(invite) && isDevice !== true && (requested.id ?? id) === id,
@@ -231,7 +231,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Selects the pending join whose request with this invite may already be in the mailbox: a second request would admit the user twice. */
   #showMailJoin(invite: string | null): boolean {
-    const join = this.#options.store.joins().find((each) => isSameInvite(each.invite, invite));
+    const join = this.#deps.store.joins().find((each) => isSameInvite(each.invite, invite));
     if (join === undefined || !inviteHasRelays(join.invite)) return false;
     this.#window.select(join.ref);
     return true;
@@ -240,13 +240,13 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   /** Opens a new group. The form stays on screen until the peer has started. */
   async #enter(
     opening: OpenParams,
-    ref = this.#options.store.newRef(),
+    ref = this.#deps.store.newRef(),
   ): Promise<Result<null, FormError>> {
     const before = this.#window.selected;
     const { port } = opening.profile;
     // If the app proposed the port and it is in use by now, another one is chosen silently.
-    const isAnyPort = port === this.#view.proposed.port && port !== this.#options.prefill.port;
-    const entered = await this.#options.manager.enter(ref, opening, isAnyPort);
+    const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
+    const entered = await this.#deps.manager.enter(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
     // A group that answers at once opens before it is listed, so `WindowSession.onGroupEvent` could not send its early messages.
     this.#window.composer.sendEarlyMessages(ref);
@@ -262,7 +262,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * with the invite's seeds.
    */
   async #showGroupOf(invite: string): Promise<boolean> {
-    const group = this.#options.manager.findByInvite(invite);
+    const group = this.#deps.manager.findByInvite(invite);
     if (group === null) return false;
     this.#window.select(group.ref);
     if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: inviteSeeds(invite) });
@@ -271,7 +271,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Cancels older joins to the same group: two joins would make the user two members. */
   #endJoins(link: string | null): void {
-    const { manager } = this.#options;
+    const { manager } = this.#deps;
     for (const { ref } of this.#joinsTo(link)) {
       const group = manager.get(ref);
       if (group !== null) void manager.drop(group);
@@ -282,6 +282,6 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   #joinsTo(link: string | null): readonly StoredJoin[] {
     const id = inviteGroupId(link);
     if (id === null) return [];
-    return this.#options.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);
+    return this.#deps.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);
   }
 }

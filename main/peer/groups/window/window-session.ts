@@ -29,10 +29,10 @@ import {
   type NearbyHandlers,
   type NearbyOptions,
 } from './nearby-requests.ts';
-import { StartScreen, type StartScreenOptions } from './start-screen.ts';
+import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 import { StatusPoller } from './status-poller.ts';
 
-export interface WindowSessionOptions extends StartScreenOptions, NearbyOptions {
+export interface WindowSessionDeps extends StartScreenDeps, NearbyOptions {
   /** The available update, if any. */
   readonly update: () => AvailableUpdate | null;
   /** The locale of the system's regional settings. */
@@ -67,7 +67,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   readonly listings: MessageListings;
   readonly nearby: NearbyHandlers;
   readonly startScreen: StartScreen;
-  readonly #options: WindowSessionOptions;
+  readonly #deps: WindowSessionDeps;
   readonly #events: EventBatcher;
   readonly #poller: StatusPoller;
   /** Errors that came while their group was not on screen. */
@@ -81,17 +81,17 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   #isVisible = true;
   readonly #cardsDue = new Alarm(() => this.#emitAppView());
 
-  constructor(options: WindowSessionOptions) {
-    const { store, manager, send } = options;
-    this.#options = options;
+  constructor(deps: WindowSessionDeps) {
+    const { store, manager, send } = deps;
+    this.#deps = deps;
     this.#events = new EventBatcher(send);
-    this.#poller = new StatusPoller(options.statusPolls, () => this.#pollStatus());
+    this.#poller = new StatusPoller(deps.statusPolls, () => this.#pollStatus());
     this.composer = new ComposerState({
       manager,
       store,
       onDraftChanged: () => this.onGroupsChanged(),
       onEarlyMessagesChanged: () => {
-        options.user.onEarlyMessagesChanged();
+        deps.user.onEarlyMessagesChanged();
         this.#emitAppView();
       },
     });
@@ -100,8 +100,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       store,
       onOutdated: () => this.onGroupsChanged(),
     });
-    this.nearby = createNearbyHandlers(options);
-    this.startScreen = new StartScreen(options, this);
+    this.nearby = createNearbyHandlers(deps);
+    this.startScreen = new StartScreen(deps, this);
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     manager.subscribe(this);
     store.damage.subscribe(() => this.onGroupsChanged());
@@ -119,8 +119,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** The app-wide state, independent of the selected group. */
   view(): AppView {
-    const { store, manager, discovery } = this.#options;
-    const download = this.#options.download?.() ?? null;
+    const { store, manager, discovery } = this.#deps;
+    const download = this.#deps.download?.() ?? null;
     const damage = store.damage.warnings.map(warningText);
     return {
       groups: manager
@@ -129,14 +129,14 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: store.settings(),
-      region: this.#options.region,
-      capabilities: this.#options.capabilities ?? DESKTOP_CAPABILITIES,
-      ...(this.#options.isTile === true && { isTile: true }),
+      region: this.#deps.region,
+      capabilities: this.#deps.capabilities ?? DESKTOP_CAPABILITIES,
+      ...(this.#deps.isTile === true && { isTile: true }),
       start: this.startScreen.view,
       nearby: discovery.view(),
-      ...this.#options.user.view(),
+      ...this.#deps.user.view(),
       ...(damage.length > 0 && { damage }),
-      update: this.#options.update(),
+      update: this.#deps.update(),
       ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
       ...(download !== null && { download }),
     };
@@ -155,7 +155,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
-    const { store, manager } = this.#options;
+    const { store, manager } = this.#deps;
     const before = manager.get(ref);
     await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
@@ -170,7 +170,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** A snapshot without side effects, and without the stored error that the user has not seen yet. */
   peekSnapshot(ref: GroupRef): GroupSnapshot | null {
-    const { store, manager } = this.#options;
+    const { store, manager } = this.#deps;
     const view = manager.get(ref)?.snapshot();
     if (view === undefined) return null;
     const isOpen = view.phase.kind === 'open';
@@ -182,36 +182,36 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
   selectGroup({ group: named }: Args<'selectGroup'>): null {
-    const { direct } = this.#options.user.view();
+    const { direct } = this.#deps.user.view();
     const invitation = direct?.invitations.find(({ chat }) => chat === named);
     if (invitation !== undefined) {
       this.select(null, invitation);
       return null;
     }
-    const group = this.#options.store.groups().find((one) => one.group === named)?.ref ?? named;
-    if (group !== null) this.#options.manager.get(group)?.overview.onOpened();
+    const group = this.#deps.store.groups().find((one) => one.group === named)?.ref ?? named;
+    if (group !== null) this.#deps.manager.get(group)?.overview.onOpened();
     this.select(group);
     return null;
   }
 
   forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
-    return forwardFile(this.#options.manager, args);
+    return forwardFile(this.#deps.manager, args);
   }
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
-    const group = this.#options.manager.get(ref);
-    if (group !== null) await this.#options.user.announceAndLeave(group);
+    const group = this.#deps.manager.get(ref);
+    if (group !== null) await this.#deps.user.announceAndLeave(group);
     return null;
   }
 
   dismissDamage(): null {
-    this.#options.store.damage.dismiss();
+    this.#deps.store.damage.dismiss();
     return null;
   }
 
   /** Selects a group, or the start screen for null. The other groups stay open. */
   select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
-    const { store, manager } = this.#options;
+    const { store, manager } = this.#deps;
     const group = ref === null ? null : manager.get(ref);
     if ((ref !== null && group === null) || manager.hasEnded) return;
     if (group !== null && group.opener.failure !== null) {
@@ -232,7 +232,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   /** Selects a group that the app has joined by itself, unless the user is in another one. */
   selectIfIdle(ref: GroupRef): void {
-    if (this.#selected === null && this.#options.store.groups().every((known) => known.ref === ref))
+    if (this.#selected === null && this.#deps.store.groups().every((known) => known.ref === ref))
       this.select(ref);
   }
 
@@ -240,7 +240,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
-    await this.#options.manager.get(ref)?.readState.showTopic({ topic: null });
+    await this.#deps.manager.get(ref)?.readState.showTopic({ topic: null });
     this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
   }
 
@@ -257,7 +257,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
    * snapshot.
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
-    const { store, manager } = this.#options;
+    const { store, manager } = this.#deps;
     this.listings.onGroupEvent(event);
     if (event.kind === 'phase-changed') this.composer.sendEarlyMessages(ref);
     if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
@@ -274,7 +274,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   #isSeen(ref: GroupRef, { code }: PeerError): boolean {
-    const isOpen = this.#options.manager.get(ref)?.phase.kind === 'open';
+    const isOpen = this.#deps.manager.get(ref)?.phase.kind === 'open';
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
@@ -288,9 +288,9 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   #deselectEndedInvitation(): void {
     const shown = this.#invitation;
     if (shown === null) return;
-    const { chats = [], invitations = [] } = this.#options.user.view().direct ?? {};
+    const { chats = [], invitations = [] } = this.#deps.user.view().direct ?? {};
     if (![...invitations, ...chats].some(({ chat }) => chat === shown.chat))
-      this.select(this.#options.manager.get(shown.group)?.ref ?? null);
+      this.select(this.#deps.manager.get(shown.group)?.ref ?? null);
   }
 
   onOpenFailed(group: GroupSession): void {
@@ -298,7 +298,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   onRemoved(ref: GroupRef): void {
-    if (this.#selected === ref) this.select(this.#options.manager.list()[0]?.ref ?? null);
+    if (this.#selected === ref) this.select(this.#deps.manager.list()[0]?.ref ?? null);
     this.#emitAppView();
   }
 
@@ -309,7 +309,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   #pollStatus(): void {
-    const { manager } = this.#options;
+    const { manager } = this.#deps;
     if (manager.hasEnded) this.#poller.stop();
     else if (this.#selected !== null) manager.get(this.#selected)?.pollStatus();
   }
@@ -322,7 +322,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
 
   #emitAppView(): void {
     this.#cardsDue.clear();
-    if (this.#options.manager.hasEnded) return;
+    if (this.#deps.manager.hasEnded) return;
     const payload = this.view();
     this.#awaitMuteEnd(payload);
     const text = JSON.stringify(payload);

@@ -1,6 +1,6 @@
 /** Groups and invites for tests. */
 import type { StoredGroup } from '../../storage/log-store.ts';
-import { encodeRoots, type Group, groupOf } from '../group-id.ts';
+import { encodeRoots, type GroupIdentity, groupOf } from '../group-id.ts';
 import { type Identity, identityFromPrivateKey } from '../identity.ts';
 import { createInvite, type Ticket, ticketOf } from '../invite.ts';
 
@@ -8,14 +8,14 @@ import { createInvite, type Ticket, ticketOf } from '../invite.ts';
 export const founder: Identity = identityFromPrivateKey(new Uint8Array(32).fill(9));
 
 /** A group with a fixed id. */
-export const testGroup: Group = groupOf({
+export const testGroup: GroupIdentity = groupOf({
   founder: founder.publicKey,
   salt: new Uint8Array(16).fill(8),
   fork: null,
 });
 
 /** A group as its founder stores it. */
-export function stored({ origin, roots }: Group): StoredGroup {
+export function stored({ origin, roots }: GroupIdentity): StoredGroup {
   return { id: origin, roots: encodeRoots(roots), credentials: new Uint8Array(0) };
 }
 

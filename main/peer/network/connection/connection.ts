@@ -38,7 +38,7 @@ import {
   refuseFrame,
   type HandshakeSide,
   verifyProof,
-  WELCOME_FRAME,
+  CONFIRM_FRAME,
 } from './handshake.ts';
 import type { Identity } from '../../keys/identity.ts';
 import {
@@ -56,7 +56,7 @@ import { PingTracker } from './pings.ts';
 
 /**
  * `knock`, `hello`, `proof` and `credentials` await that frame from the other side; `proven` lasts until both have sent
- * WELCOME; `closing` until the last frames are flushed.
+ * CONFIRM; `closing` until the last frames are flushed.
  */
 export type ConnectionState =
   | 'knock'
@@ -96,11 +96,11 @@ export interface ConnectionOwner {
   readonly checkHello: (connection: Connection, hello: Hello) => Refusal | null;
   /**
    * The other side has authenticated and sent its credentials. The owner decides whether this side identifies itself
-   * and sends WELCOME.
+   * and sends CONFIRM.
    */
   readonly proven: (connection: Connection) => void;
-  /** The other side has sent WELCOME. */
-  readonly onWelcome: (connection: Connection) => void;
+  /** The other side has sent CONFIRM. */
+  readonly onConfirm: (connection: Connection) => void;
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly bytes: (connection: Connection) => void;
   readonly message: (connection: Connection, message: ProtocolMessage) => void;
@@ -142,8 +142,8 @@ export class Connection {
   /** The raw payload of the other side's HELLO, which its PROOF signs. */
   #helloBytes: Uint8Array = new Uint8Array(0);
   #isAuthenticated = false;
-  #hasReceivedWelcome = false;
-  #hasSentWelcome = false;
+  #hasReceivedConfirm = false;
+  #hasSentConfirm = false;
   /** Presence frames in the current one-second window, and the window's start. */
   #presences = { count: 0, since: 0 };
   /** The last feature frame that was flushed; its memory is reused. */
@@ -213,14 +213,14 @@ export class Connection {
     return this.#credentials;
   }
 
-  /** This side has sent WELCOME. */
-  get hasSentWelcome(): boolean {
-    return this.#hasSentWelcome;
+  /** This side has sent CONFIRM. */
+  get hasSentConfirm(): boolean {
+    return this.#hasSentConfirm;
   }
 
-  /** The other side has sent WELCOME. */
-  get hasReceivedWelcome(): boolean {
-    return this.#hasReceivedWelcome;
+  /** The other side has sent CONFIRM. */
+  get hasReceivedConfirm(): boolean {
+    return this.#hasReceivedConfirm;
   }
 
   /** Whether a member relays this connection. */
@@ -265,14 +265,14 @@ export class Connection {
     this.#write(credentialsFrame(this.#owner.credentials(this.#knock)));
   }
 
-  /** Sends WELCOME, once; the state does not change until both sides have. */
-  welcome(): void {
-    if (this.#hasSentWelcome || this.#state !== 'proven') return;
-    this.#hasSentWelcome = true;
-    this.#write(WELCOME_FRAME);
+  /** Sends CONFIRM, once; the state does not change until both sides have. */
+  confirm(): void {
+    if (this.#hasSentConfirm || this.#state !== 'proven') return;
+    this.#hasSentConfirm = true;
+    this.#write(CONFIRM_FRAME);
   }
 
-  /** Establishes the connection, after both sides have sent WELCOME. */
+  /** Establishes the connection, after both sides have sent CONFIRM. */
   open(): void {
     if (this.#state !== 'proven') return;
     this.#state = 'up';
@@ -383,9 +383,9 @@ export class Connection {
       this.#receiveProof(payload);
     } else if (this.#state === 'credentials' && kind === FRAME.credentials) {
       this.#receiveCredentials(payload);
-    } else if (this.#state === 'proven' && kind === FRAME.welcome && !this.#hasReceivedWelcome) {
-      this.#hasReceivedWelcome = true;
-      this.#owner.onWelcome(this);
+    } else if (this.#state === 'proven' && kind === FRAME.confirm && !this.#hasReceivedConfirm) {
+      this.#hasReceivedConfirm = true;
+      this.#owner.onConfirm(this);
     } else {
       this.refuse(badFrame(`frame ${kind} in state ${this.#state}`));
     }

@@ -1,7 +1,7 @@
 /**
  * The frames of the peer handshake and their verification, without I/O. The dialler sends a KNOCK for its group id, and
  * the acceptor answers with its own. Then one side sends HELLO, PROOF and CREDENTIALS. The other side sends its own
- * only to a member, or to the holder of a valid invite. Both send WELCOME to accept the connection; REFUSE ends it at
+ * only to a member, or to the holder of a valid invite. Both send CONFIRM to accept the connection; REFUSE ends it at
  * any time, with a reason.
  *
  * A KNOCK is an HMAC that proves knowledge of the group's id, its first entry, or a join code. Every invite contains
@@ -43,7 +43,7 @@ export const FEATURE_HEADER_BYTES = HEADER_BYTES + 2;
 export const FRAME = {
   hello: 0xf0,
   proof: 0xf1,
-  welcome: 0xf2,
+  confirm: 0xf2,
   refuse: 0xf3,
   ping: 0xf4,
   pong: 0xf5,
@@ -105,7 +105,7 @@ function frame(kind: number, write: (writer: ByteWriter) => void): Uint8Array {
 const nothing = (): void => undefined;
 
 /** Accepts the connection. */
-export const WELCOME_FRAME = frame(FRAME.welcome, nothing);
+export const CONFIRM_FRAME = frame(FRAME.confirm, nothing);
 /** Asks for a {@link PONG_FRAME} on an established connection. */
 export const PING_FRAME = frame(FRAME.ping, nothing);
 export const PONG_FRAME = frame(FRAME.pong, nothing);

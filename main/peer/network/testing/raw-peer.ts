@@ -23,7 +23,7 @@ import {
   refuseFrame,
   VERSIONS,
   verifyProof,
-  WELCOME_FRAME,
+  CONFIRM_FRAME,
 } from '../connection/handshake.ts';
 import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
@@ -199,9 +199,9 @@ export class RawPeer {
   async join(): Promise<string> {
     if (!(await this.prove())) return this.outcome();
     const last = this.#options.id > this.#theirId;
-    if (!last) this.write(WELCOME_FRAME);
+    if (!last) this.write(CONFIRM_FRAME);
     const outcome = await this.outcome();
-    if (last && outcome === 'up') this.write(WELCOME_FRAME);
+    if (last && outcome === 'up') this.write(CONFIRM_FRAME);
     return outcome;
   }
 
@@ -209,7 +209,7 @@ export class RawPeer {
   async outcome(): Promise<string> {
     const frame = await this.next();
     if (frame === null) return 'closed';
-    if (frame[0] === FRAME.welcome) return 'up';
+    if (frame[0] === FRAME.confirm) return 'up';
     if (frame[0] !== FRAME.refuse) return `frame ${frame[0]}`;
     const refusal = decodeRefuse(frame);
     return refusal.ok ? refusal.value.code : refusal.error;

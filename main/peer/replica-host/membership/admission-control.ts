@@ -21,7 +21,7 @@ import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../bytes.ts';
 import { wallNow } from '../../clock.ts';
-import { encodeRoots, type Group, readRoots } from '../../keys/group-id.ts';
+import { encodeRoots, type GroupIdentity, readRoots } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
 import {
@@ -82,7 +82,7 @@ export interface AdmissionDeps {
 export class AdmissionControl {
   readonly joinCodes = new JoinCodeIssuer();
   readonly #deps: AdmissionDeps;
-  readonly #group: Group;
+  readonly #group: GroupIdentity;
   readonly #roster: ReadonlyRoster;
   readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
   readonly #inProgress = new Map<PeerKey, Promise<Refusal | null>>();
@@ -93,7 +93,7 @@ export class AdmissionControl {
   /** Since when this peer has had a quorum and been caught up; otherwise null. */
   #upToDateSince: number | null = null;
 
-  constructor(group: Group, deps: AdmissionDeps) {
+  constructor(group: GroupIdentity, deps: AdmissionDeps) {
     this.#group = group;
     this.#deps = deps;
     this.#roster = deps.roster;

@@ -21,7 +21,7 @@ import {
   decodeRoots,
   encodeRoots,
   formerIdOf,
-  type Group,
+  type GroupIdentity,
   groupOf,
   readRoots,
 } from '../../keys/group-id.ts';
@@ -105,10 +105,10 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
 }
 
 function forkAt(
-  currentGroup: Group,
+  currentGroup: GroupIdentity,
   { commitIndex: mark, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
-): Group {
+): GroupIdentity {
   const maker = identityFromPrivateKey(privateKey);
   const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
   const { roots } = currentGroup;
@@ -119,7 +119,10 @@ function forkAt(
 }
 
 /** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
-export function forkIn(currentGroup: Group, encodedRoots: Uint8Array): Group | null {
+export function forkIn(
+  currentGroup: GroupIdentity,
+  encodedRoots: Uint8Array,
+): GroupIdentity | null {
   const r = new ByteReader(encodedRoots);
   const roots = readRoots(r);
   if (r.error !== null || roots.fork === null) return null;

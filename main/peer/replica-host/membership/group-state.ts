@@ -15,7 +15,7 @@ import {
   createGroup,
   decodeRoots,
   encodeRoots,
-  type Group,
+  type GroupIdentity,
   groupOf,
   isChatRoots,
 } from '../../keys/group-id.ts';
@@ -66,7 +66,7 @@ export class GroupState {
     onChange: () => this.#deps.onTurnedAway(),
   });
   readonly #deps: GroupStateDeps;
-  #current: Group | null = null;
+  #current: GroupIdentity | null = null;
   #roster: Roster | undefined;
   #admissionControl: AdmissionControl | null = null;
   #signatures: RecordVerifier | null = null;
@@ -86,7 +86,7 @@ export class GroupState {
     this.initialise(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
   }
 
-  get current(): Group | null {
+  get current(): GroupIdentity | null {
     return this.#current;
   }
 
@@ -216,7 +216,7 @@ export class GroupState {
     await this.saveLocalInvite(group);
   }
 
-  initialise(group: Group): void {
+  initialise(group: GroupIdentity): void {
     const { core, outbox } = this.#deps;
     this.#current = group;
     this.#signatures = new RecordVerifier(group.origin);
@@ -235,7 +235,7 @@ export class GroupState {
   }
 
   /** Persists the group; `first` is entry 1 if this peer is the founder. */
-  save({ origin, roots }: Group, first: Entry | null): Promise<void> {
+  save({ origin, roots }: GroupIdentity, first: Entry | null): Promise<void> {
     const credentials =
       this.#joinCredentials === null ? new Uint8Array(0) : encodeCredentials(this.#joinCredentials);
     return this.#deps.store.saveGroup(
@@ -245,7 +245,7 @@ export class GroupState {
   }
 
   /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
-  async saveLocalInvite({ id }: Group): Promise<void> {
+  async saveLocalInvite({ id }: GroupIdentity): Promise<void> {
     const { identity, inviteStore, log } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
     const saved = await inviteStore.put({ group: id, ticket });

@@ -17,7 +17,7 @@ export async function rejoinWithNewId(
   ownPromise: Epoch,
   theirPromise: Epoch,
 ): Promise<void> {
-  // The id first: the old id must never be persisted with the new promise.
+  // Persist the new id first, so that a crash can't pair the old id with the new promise.
   await metadata.update({ selfId: randomJoinerId() });
   const epoch =
     compareEpochs(theirPromise, ownPromise) > 0

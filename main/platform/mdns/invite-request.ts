@@ -1,5 +1,5 @@
 /**
- * Join requests in the local network: a person asks, a member accepts, and an invite link is sent over TLS. Both
+ * Invite requests in the local network: a person asks, a member accepts, and an invite link is sent over TLS. Both
  * screens show a short authentication string, derived from the channel binding and a nonce from each side; a man in the
  * middle has two channels, and so two numbers. The member commits to its nonce before the requester sends its own, so
  * that neither can choose a nonce that makes the numbers match.
@@ -13,7 +13,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Address } from '../../peer/addresses.ts';
 import { hexOf } from '../../peer/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
-import type { JoinRequester } from '../../peer/network/local-discovery.ts';
+import type { InviteRequester } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
 
@@ -54,9 +54,9 @@ export async function askToJoin(
 }
 
 /** The member's side. `decide` resolves with an invite link, or with null to refuse. */
-export async function answerJoinRequest(
+export async function answerInviteRequest(
   { binding, stream }: Channel<Duplex>,
-  decide: (asker: JoinRequester) => Promise<string | null>,
+  decide: (asker: InviteRequester) => Promise<string | null>,
 ): Promise<void> {
   const gone = new Promise<void>((resolve) => stream.once('close', () => resolve()));
   const lines = new JsonLines(stream);
