@@ -11,7 +11,7 @@ import { readKey } from '../protocol/wire/key.ts';
 /** How many other peers must hold a file before a peer evicts its copy. */
 export const MIN_OTHER_REPLICAS = 2;
 
-/** The other peers that precede this peer in the file's order. */
+/** The other peers that rank above this one as keepers of the file. */
 export function replicasBefore(
   sha256: Sha256,
   digest: string,

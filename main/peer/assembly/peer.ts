@@ -144,7 +144,7 @@ function publicApiOf(parts: AssembledPeer) {
 
     /**
      * Stops at once: flushes queued writes, closes connections and files, and emits `closed`. Before that, every message that the user
-     * has submitted is either accepted or refused. Idempotent.
+     * has submitted is either accepted or rejected. Idempotent.
      */
     close(): Promise<void> {
       return parts.shutdown.close();

@@ -59,10 +59,10 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
   readonly enter: (from: string, close: () => void) => LimiterSlot | null;
   readonly accepted: (channel: Channel<Stream>, slot: LimiterSlot) => void;
   /**
-   * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `missing`:
+   * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `loadError`:
    * why the DHT library could not be loaded.
    */
-  readonly found: (isFound: boolean, missing?: string) => void;
+  readonly found: (isFound: boolean, loadError?: string) => void;
   /** The network has changed, and this is the address to advertise from now on. */
   readonly moved: (address: string) => void;
   /** Listening has failed after it had begun. */

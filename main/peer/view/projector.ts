@@ -48,7 +48,7 @@ export interface ProjectorSource extends ViewSource {
   readonly verifiesLazily?: boolean;
 }
 
-export interface ProjectorHandlers {
+export interface ProjectorDeps {
   /** Requests final entries from this seq on, to be passed to {@link Projector.applyChunk}. */
   readonly requestEntries: (from: Seq) => void;
   readonly changed: (change: ViewChange) => void;
@@ -60,7 +60,7 @@ export interface ProjectorHandlers {
 
 export class Projector {
   readonly #source: ProjectorSource;
-  readonly #handlers: ProjectorHandlers;
+  readonly #deps: ProjectorDeps;
   /** The view on disk; null before opening and after closing. */
   #onDisk: ViewDatabase | null = null;
   /** A view of only the newest messages, shown while the view on disk is far behind. */
@@ -90,9 +90,9 @@ export class Projector {
   /** Set while background work is paused. */
   readonly #pause = new Alarm(() => this.#runOrRebuild(() => this.#advance()));
 
-  constructor(source: ProjectorSource, handlers: ProjectorHandlers) {
+  constructor(source: ProjectorSource, deps: ProjectorDeps) {
     this.#source = source;
-    this.#handlers = handlers;
+    this.#deps = deps;
     this.#runOrRebuild(() => {
       if (source.wasTruncated === true) removeView(source.folder);
       this.#open();
@@ -206,7 +206,7 @@ export class Projector {
       // The first read also verifies that the log still matches the view.
       this.#reading = next;
       this.#commitIndexAtRead = commitIndex;
-      this.#handlers.requestEntries(Math.max(1, next.seq));
+      this.#deps.requestEntries(Math.max(1, next.seq));
     } else if (onDisk.index(INDEX_BATCH) || this.#verifyBatch(onDisk)) {
       if (this.#isIndexingScheduled) return;
       this.#isIndexingScheduled = true;
@@ -262,7 +262,7 @@ export class Projector {
       .flatMap((rowIndex) => view.rows(rowIndex, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
-    this.#handlers.changed({
+    this.#deps.changed({
       isFresh,
       seq,
       rowCount,
@@ -341,11 +341,11 @@ export class Projector {
     this.#releaseViews();
     if (this.#hasRebuilt) {
       const message = `The conversation in ${this.#source.folder} cannot be prepared for reading (${why}).`;
-      this.#handlers.failed({ code: 'DISK', message, fatal: true });
+      this.#deps.failed({ code: 'DISK', message, fatal: true });
       return;
     }
     this.#hasRebuilt = true;
-    this.#handlers.onRebuild(why);
+    this.#deps.onRebuild(why);
     this.#runOrRebuild(() => {
       removeView(this.#source.folder);
       this.#open();

@@ -4,7 +4,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import {
   emptyAnswerFor,
   Projector,
-  type ProjectorHandlers,
+  type ProjectorDeps,
   type ProjectorSource,
 } from './projector.ts';
 import type { ViewReply, ViewRequest } from './view-messages.ts';
@@ -14,7 +14,7 @@ export function serveViews(
   options: Pick<ProjectorSource, 'verifiesLazily'> = {},
 ): void {
   const projectors = new Map<number, Projector>();
-  const handlersOf = (view: number): ProjectorHandlers => ({
+  const handlersOf = (view: number): ProjectorDeps => ({
     requestEntries: (from) => post({ kind: 'wants', view, from }),
     changed: (change) => post({ kind: 'changed', view, change }),
     onRebuild: (why) => post({ kind: 'rebuilds', view, why }),

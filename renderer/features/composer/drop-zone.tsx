@@ -96,15 +96,15 @@ function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): s
 /** Whether the current drag started in this window. Such drags keep the browser's default behaviour. */
 function useOwnDrag(): RefObject<boolean> {
   const isOwn = useRef(false);
-  const note = ({ type }: Event): void => {
+  const trackDrag = ({ type }: Event): void => {
     isOwn.current = type === 'dragstart';
   };
-  useListener(window, 'dragstart', note);
-  useListener(window, 'dragend', note);
+  useListener(window, 'dragstart', trackDrag);
+  useListener(window, 'dragend', trackDrag);
   // The main process runs file drags, so they fire no `dragend` here. Treat the drag as over when the button is
   // released or the window loses the focus.
-  useListener(window, 'pointermove', (event) => event.buttons === 0 && note(event));
-  useListener(window, 'blur', note);
+  useListener(window, 'pointermove', (event) => event.buttons === 0 && trackDrag(event));
+  useListener(window, 'blur', trackDrag);
   return isOwn;
 }
 

@@ -204,7 +204,7 @@ function RunLine({ isFirst, run }: { readonly run: ProtocolSummary; readonly isF
   );
 }
 
-/** The icon takes the avatar's position, so that a note is not read as part of the message above. */
+/** The icon takes the avatar's position, so that a system row is not read as part of the message above. */
 const SYSTEM_ICONS = {
   founded: Flag,
   joined: LogIn,

@@ -9,7 +9,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 
 /**
- * More notes than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
+ * More system rows than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
  * none.
  */
 const SYSTEM_ROWS_MAX = 12;

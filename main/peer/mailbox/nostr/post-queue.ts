@@ -89,7 +89,7 @@ export class PostQueue {
     const reserved = new Map<RelayConnection, number>();
     for (const { post, priority } of ranked) {
       const kind = priority === 'offer' || priority === 'answer' ? EPHEMERAL_KIND : STORED_KIND;
-      const usable = post.relays.filter((relay) => relay.isUsable && takes(relay, kind));
+      const usable = post.relays.filter((relay) => relay.isUsable && accepts(relay, kind));
       const spare = priority === 'offer' ? OFFER_RESERVE : 0;
       const ready = this.#ready(usable, (relay) => spare + (reserved.get(relay) ?? 0));
       const targets = distinctBy(addressOf, ready).slice(0, COPIES);
@@ -105,7 +105,7 @@ export class PostQueue {
       for (const relay of usable) reserved.set(relay, (reserved.get(relay) ?? 0) + 1);
       for (const relay of post.relays) {
         const { ephemeralBackoff, nextTokenAt } = relay.limiter;
-        this.#alarm.set(takes(relay, kind) ? nextTokenAt : ephemeralBackoff.resumeAt);
+        this.#alarm.set(accepts(relay, kind) ? nextTokenAt : ephemeralBackoff.resumeAt);
       }
     }
   }
@@ -157,7 +157,7 @@ export class PostQueue {
       taken.delete(addressOf(relay.url));
       const [substitute] = this.#ready(
         relays.filter(
-          (other) => !tried.has(other) && !taken.has(addressOf(other.url)) && takes(other, kind),
+          (other) => !tried.has(other) && !taken.has(addressOf(other.url)) && accepts(other, kind),
         ),
       );
       if (substitute === undefined) return [];
@@ -174,7 +174,7 @@ export class PostQueue {
   }
 }
 
-function takes({ limiter }: RelayConnection, kind: number): boolean {
+function accepts({ limiter }: RelayConnection, kind: number): boolean {
   return kind === STORED_KIND || !limiter.ephemeralBackoff.isOn;
 }
 
@@ -186,7 +186,7 @@ async function write(
 ): Promise<boolean> {
   const { limiter, session } = relay;
   const answer =
-    session === null || limiter.isBackingOff || !takes(relay, event.kind)
+    session === null || limiter.isBackingOff || !accepts(relay, event.kind)
       ? null
       : await session.publish(event, signer);
   if (answer === null) return false;

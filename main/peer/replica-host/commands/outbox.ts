@@ -28,7 +28,7 @@ export interface SendRequest {
   readonly isAutomatic?: true;
 }
 
-export interface OutboxHandlers {
+export interface OutboxDeps {
   /** True once the peer is leaving or closed. */
   readonly rejectsCommands: () => boolean;
   /** Must schedule a call of {@link Outbox.flush}. */
@@ -40,15 +40,15 @@ export interface OutboxHandlers {
 }
 
 export class Outbox {
-  readonly #handlers: OutboxHandlers;
+  readonly #deps: OutboxDeps;
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #onDrained: (() => void)[] = [];
 
-  constructor(handlers: OutboxHandlers) {
-    this.#handlers = handlers;
+  constructor(deps: OutboxDeps) {
+    this.#deps = deps;
   }
 
   /** Requests that are not durable yet. */
@@ -66,7 +66,7 @@ export class Outbox {
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     request: SendRequest,
   ): void {
-    if (this.#handlers.rejectsCommands()) {
+    if (this.#deps.rejectsCommands()) {
       this.#reject(request, CLOSED_BEFORE_STORED);
       return;
     }
@@ -74,7 +74,7 @@ export class Outbox {
     const sentAt =
       unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { ...unsigned, sentAt }, request });
-    this.#handlers.onQueued();
+    this.#deps.onQueued();
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
@@ -124,7 +124,7 @@ export class Outbox {
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const request = queued[i]?.request;
       if (request !== undefined) this.#submitted.set(submission.id, request);
-      this.#handlers.submit(submission);
+      this.#deps.submit(submission);
     }
   }
 
@@ -134,8 +134,8 @@ export class Outbox {
     const request = this.#submitted.get(id);
     if (request === undefined) return;
     this.#submitted.delete(id);
-    const pending = pendingMessageOf(message, null, () => true, this.#handlers.personOf);
-    if (request.isAutomatic !== true) this.#handlers.onAccepted(pending, request.correlationId);
+    const pending = pendingMessageOf(message, null, () => true, this.#deps.personOf);
+    if (request.isAutomatic !== true) this.#deps.onAccepted(pending, request.correlationId);
     request.settle?.(ok(id));
     this.#notifyIfDrained();
   }
@@ -172,7 +172,7 @@ export class Outbox {
   }
 
   #reject(request: SendRequest, error: PeerError): void {
-    if (request.settle === null) this.#handlers.onRejected(error, request.correlationId);
+    if (request.settle === null) this.#deps.onRejected(error, request.correlationId);
     else request.settle(err(error));
     this.#notifyIfDrained();
   }

@@ -7,7 +7,8 @@ import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready
 import type { Refusal } from '../../network/connections.ts';
 
 /**
- * Null accepts the peer. `learner` is the key of the learner that is recorded with the peer's id, if any. That learner owns the
+ * The refusal for an id conflict, or null.
+ * `learner` is the key of the learner that is recorded with the peer's id, if any. That learner owns the
  * id unless a voter set has bound the id to a key.
  */
 export function refusalFor(

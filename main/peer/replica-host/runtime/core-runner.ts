@@ -13,7 +13,7 @@ import type { LogStore } from '../../storage/log-store.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { Tracer } from './tracer.ts';
 
-export interface CoreHandlers {
+export interface CoreRunnerDeps {
   /** Runs first in a turn; inputs that it queues are part of that turn. */
   readonly beforeTurn: () => void;
   /** Sends the frames of a `Ready` whose write has been queued. */
@@ -29,7 +29,7 @@ export interface CoreHandlers {
 export class CoreRunner {
   readonly #store: LogStore;
   readonly #metadata: MetadataStore;
-  readonly #handlers: CoreHandlers;
+  readonly #deps: CoreRunnerDeps;
   readonly #alarm = new Alarm(() => this.input({ kind: 'tick', wall: wallNow() }));
   readonly #known = new Map<PeerKey, KnownPeer>();
   #replica: Replica | null = null;
@@ -42,10 +42,10 @@ export class CoreRunner {
   #lastDurableWrite = 0;
   #waitingForDisk: { readonly write: number; readonly resolve: () => void }[] = [];
 
-  constructor(store: LogStore, metadata: MetadataStore, handlers: CoreHandlers) {
+  constructor(store: LogStore, metadata: MetadataStore, deps: CoreRunnerDeps) {
     this.#store = store;
     this.#metadata = metadata;
-    this.#handlers = handlers;
+    this.#deps = deps;
     for (const known of store.stored.durable?.known ?? []) this.#trackPeer(known);
   }
 
@@ -124,16 +124,16 @@ export class CoreRunner {
     const replica = this.#replica;
     if (replica === null || this.#isStopped) return;
     const now = monotonicNow();
-    this.#handlers.beforeTurn();
+    this.#deps.beforeTurn();
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) replica.step(now, input);
     const ready = replica.takeReady();
     if (this.#tracer !== null) this.#tracer.trace(inbox, ready);
     this.#persist(ready);
-    this.#handlers.send(ready);
+    this.#deps.send(ready);
     for (const read of ready.reads) void this.#read(read);
-    this.#handlers.apply(ready);
+    this.#deps.apply(ready);
     this.#alarm.set(ready.wakeAt);
   }
 
@@ -194,7 +194,7 @@ export class CoreRunner {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) {
-      if (input.kind === 'submit') this.#handlers.dropped(input.id);
+      if (input.kind === 'submit') this.#deps.dropped(input.id);
       else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
     }
   }
@@ -204,7 +204,7 @@ export class CoreRunner {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
-      if (event.kind === 'accepted') this.#handlers.accepted(event.message);
+      if (event.kind === 'accepted') this.#deps.accepted(event.message);
     }
   }
 }

@@ -7,7 +7,7 @@ import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
 import { Timeouts } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
-export interface LifecycleHandlers {
+export interface LifecycleDeps {
   readonly onEvent: (event: PeerEvent) => void;
   /** A fatal error was emitted: the peer must close. */
   readonly close: () => void;
@@ -18,7 +18,7 @@ export interface LifecycleHandlers {
 export class Lifecycle {
   /** Cancelled when the peer closes. */
   readonly timeouts = new Timeouts();
-  readonly #handlers: LifecycleHandlers;
+  readonly #deps: LifecycleDeps;
   readonly #log: Logger;
   #startError: PeerError | null = null;
   #isReadOnly = false;
@@ -27,9 +27,9 @@ export class Lifecycle {
   #isMuted = false;
   #rollbackPromise: Epoch | null = null;
 
-  constructor(log: Logger, handlers: LifecycleHandlers) {
+  constructor(log: Logger, deps: LifecycleDeps) {
     this.#log = log;
-    this.#handlers = handlers;
+    this.#deps = deps;
   }
 
   /** The peer was removed from its group, and stays open for reading only. */
@@ -71,7 +71,7 @@ export class Lifecycle {
   /** Errors are dropped once the peer closes: programs read the last error as the cause. */
   readonly emit = (event: PeerEvent): void => {
     if (event.kind === 'error' && this.#isClosing) return;
-    if (!this.#isMuted) this.#handlers.onEvent(event);
+    if (!this.#isMuted) this.#deps.onEvent(event);
   };
 
   /** Emits a fatal error and closes the peer. */
@@ -79,7 +79,7 @@ export class Lifecycle {
     if (this.#isClosing) return;
     this.#log.error('peer-failed', { code: error.code, why: error.message });
     this.emit({ kind: 'error', error });
-    this.#handlers.close();
+    this.#deps.close();
   }
 
   failStart(error: PeerError): void {
@@ -94,10 +94,10 @@ export class Lifecycle {
     if (this.#isClosing) return;
     this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });
-    this.#handlers.close();
+    this.#deps.close();
   }
 
   stopAsRemoved(): void {
-    this.#handlers.stopAsRemoved();
+    this.#deps.stopAsRemoved();
   }
 }
