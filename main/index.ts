@@ -309,7 +309,7 @@ function openGroups(
     inviteTo: async (group) =>
       (await manager.get(group)?.open?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>
-      notifier.onJoinRequest(group, manager.get(group)?.card().name ?? '', name),
+      notifier.onInviteRequest(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.startScreen.joinWithName(link, name),
     changed: () => manager.changed(),
   });

@@ -8,7 +8,7 @@ const JOINED = 'lockstep joined ';
 const ACCEPTED = 'lockstep accepted';
 
 /** Runs an access to web storage. Returns null if it throws, as when the storage is blocked or full. */
-export function ifStored<T>(use: () => T): T | null {
+export function tryStorage<T>(use: () => T): T | null {
   try {
     return use();
   } catch {
@@ -18,7 +18,7 @@ export function ifStored<T>(use: () => T): T | null {
 
 /** Records whether this browser is a member of the group or awaits admission. */
 export function trackJoined(group: string, isJoined: boolean): void {
-  ifStored(() =>
+  tryStorage(() =>
     isJoined ? localStorage.setItem(JOINED + group, '') : localStorage.removeItem(JOINED + group),
   );
 }
@@ -26,18 +26,19 @@ export function trackJoined(group: string, isJoined: boolean): void {
 /** Whether this browser is a member of the group or awaits admission; without `group`, of any group. */
 export function hasJoined(group = ''): boolean {
   return (
-    ifStored(() => Object.keys(localStorage).some((key) => key.startsWith(JOINED + group))) === true
+    tryStorage(() => Object.keys(localStorage).some((key) => key.startsWith(JOINED + group))) ===
+    true
   );
 }
 
 /** Records that the user has accepted the invite under this name on the invitation page. */
 export function trackAccepted(ticket: string, name: string): void {
-  ifStored(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
+  tryStorage(() => sessionStorage.setItem(ACCEPTED, `${ticket} ${name}`));
 }
 
 /** The name with which the invite was accepted in this tab. Reading it removes it. */
 export function takeAccepted(ticket: string): string | null {
-  return ifStored(() => {
+  return tryStorage(() => {
     const noted = sessionStorage.getItem(ACCEPTED);
     sessionStorage.removeItem(ACCEPTED);
     return noted?.startsWith(`${ticket} `) === true ? noted.slice(ticket.length + 1) : null;

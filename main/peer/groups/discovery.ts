@@ -1,6 +1,6 @@
 /**
  * Local network discovery for the whole app. Groups use it to find their members, can be made visible for a limited time, and then
- * receive join requests. The onboarding screen lists other people's visible groups.
+ * receive invite requests. The onboarding screen lists other people's visible groups.
  */
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
@@ -17,10 +17,10 @@ import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
 
 /** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;
-/** Join requests that may be pending at once; further ones are refused. */
+/** Invite requests that may be pending at once; further ones are refused. */
 const REQUESTS_MAX = 10;
 /**
- * Rate limit on join requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
+ * Rate limit on invite requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
  * thousand attempts.
  */
 const REQUESTS_A_MINUTE = 20;
@@ -36,7 +36,7 @@ interface AppDiscoveryDeps {
   readonly startsLate: boolean;
   /** Creates a single-use invite link; null if that is not possible now. */
   readonly inviteTo: (group: GroupRef) => Promise<string | null>;
-  /** A join request under this name has arrived. */
+  /** An invite request under this name has arrived. */
   readonly asked: (group: GroupRef, name: string) => void;
   /** A member has accepted this user's request, which was made under `name`. */
   readonly invited: (link: string, name: string) => void;
@@ -139,7 +139,7 @@ export class AppDiscovery {
     };
   }
 
-  /** Announces the group's name for {@link VISIBLE_MS}, and takes join requests meanwhile. */
+  /** Announces the group's name for {@link VISIBLE_MS}, and takes invite requests meanwhile. */
   async show(group: GroupRef, name: string): Promise<void> {
     const nearby = this.#nearby;
     if (nearby === null || this.#visible.has(group)) return;
@@ -171,7 +171,7 @@ export class AppDiscovery {
     for (const group of this.#visible.keys()) this.hide(group);
   }
 
-  /** Accepts or refuses a pending join request. */
+  /** Accepts or refuses a pending invite request. */
   answer(id: number, isAccepted: boolean): void {
     this.#joinRequests.find((each) => each.id === id)?.answer(isAccepted);
   }
@@ -192,7 +192,7 @@ export class AppDiscovery {
     return isAccepted ? this.#deps.inviteTo(group) : null;
   }
 
-  /** Sends a join request to a visible group. Its progress appears in {@link view}. */
+  /** Sends an invite request to a visible group. Its progress appears in {@link view}. */
   async ask(id: string, name: string): Promise<void> {
     this.cancelRequest();
     const { signal } = this.#abort;
@@ -216,7 +216,7 @@ export class AppDiscovery {
     }
   }
 
-  /** Cancels this user's join request. */
+  /** Cancels this user's invite request. */
   cancelRequest(): void {
     this.#abort.abort();
     this.#abort = new AbortController();

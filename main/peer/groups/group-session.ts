@@ -47,7 +47,7 @@ export interface GroupSessionDeps extends PeerEventHandlerDeps {
   readonly log: Logger;
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
-  readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onJoinRequest'>;
+  readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly relaySupply?: MailboxSetupDeps['supply'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */

@@ -62,11 +62,11 @@ test('the first message notifies at once, and the following ones are batched', (
   expect(story).toEqual(['Lake weekend | Ben: who drives?']);
 });
 
-test('a join request notifies unless the window is focused', () => {
-  notifier.onJoinRequest('lake', 'Lake weekend', 'Mia');
+test('an invite request notifies unless the window is focused', () => {
+  notifier.onInviteRequest('lake', 'Lake weekend', 'Mia');
   expect(story.splice(0)).toEqual(['Lake weekend | Mia would like to join Lake weekend.']);
   focused = true;
-  notifier.onJoinRequest('lake', 'Lake weekend', 'Mia');
+  notifier.onInviteRequest('lake', 'Lake weekend', 'Mia');
   expect(story).toEqual([]);
 });
 

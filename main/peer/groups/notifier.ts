@@ -143,8 +143,8 @@ export class Notifier {
     this.onMessage({ ...notifiable, isMention: true, isMissed: false });
   }
 
-  /** Notifies of a join request from the local network. */
-  onJoinRequest(group: GroupRef, title: string, name: string): void {
+  /** Notifies of an invite request from the local network. */
+  onInviteRequest(group: GroupRef, title: string, name: string): void {
     const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;

@@ -8,7 +8,7 @@ import { lazy } from '../../../shared/lazy.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
-import type { DeviceOptions } from './devices/device-options.ts';
+import type { DeviceHostDeps } from './devices/device-host-deps.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
@@ -23,7 +23,7 @@ const LEAVING_MS = 5_000;
 
 export interface UserStateOptions
   extends
-    Omit<DeviceOptions, 'onJoining' | 'servePage'>,
+    Omit<DeviceHostDeps, 'onJoining' | 'servePage'>,
     Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages'> {
   readonly window: () => ReturnType<DirectServiceDeps['window']> & {
     readonly selectIfIdle: (ref: GroupRef) => void;

@@ -31,7 +31,7 @@ import {
 } from './limits.ts';
 import type { Transport } from './transport.ts';
 import { ConnectionManager } from './connection-manager.ts';
-import type { ConnectionsOptions } from './connections.ts';
+import type { ConnectionManagerDeps } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
 import {
   fullMessage,
@@ -84,7 +84,7 @@ test('a joining peer reports a seed as its own address only if no other seed exi
   const toldOf = async (
     ...seeds: readonly string[]
   ): Promise<readonly RecordedConnectionEvent[]> => {
-    const create = (options: ConnectionsOptions): ConnectionManager =>
+    const create = (options: ConnectionManagerDeps): ConnectionManager =>
       new ConnectionManager(options, carrier);
     const newcomer = new TestPeer(create, { id: 8, group: null, port: 6001 });
     opened.push({ close: () => newcomer.links.close() });

@@ -49,7 +49,7 @@ import {
   IDLE_TIMEOUT_MS,
 } from './limits.ts';
 import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
-import type { AuthenticatedPeer, ConnectionsOptions, Refusal } from './connections.ts';
+import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
 import { CircuitRelay } from './circuit-relay.ts';
 import type { SystemError } from './byte-stream.ts';
 import { SharedTimer } from './shared-timer.ts';
@@ -67,7 +67,7 @@ interface ThrottledConnection extends EstablishedConnection {
 
 /** The connections to the peers of one group. Opens nothing before `listen`. */
 export class ConnectionManager {
-  readonly #options: ConnectionsOptions;
+  readonly #deps: ConnectionManagerDeps;
   readonly #transport: Transport;
   readonly #outbound: OutboundConnections;
   readonly #relay: CircuitRelay;
@@ -89,10 +89,10 @@ export class ConnectionManager {
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
-  constructor(options: ConnectionsOptions, transport: Transport) {
+  constructor(options: ConnectionManagerDeps, transport: Transport) {
     const nameBytes = encodeUtf8(options.self.name).length;
     assert(nameBytes <= NAME_BYTES_MAX, 'the name fits into a HELLO frame');
-    this.#options = options;
+    this.#deps = options;
     this.#transport = transport;
     this.#group = options.group;
     this.#relay = new CircuitRelay({
@@ -142,22 +142,22 @@ export class ConnectionManager {
 
   /** Starts to listen and to dial. Fails with PORT_IN_USE or BAD_OPTION; call it once. */
   async listen(): Promise<Result<Listening, PeerError>> {
-    const host = bareHost(this.#options.host);
-    const at = { host, port: this.#options.port };
-    const { hostMissing } = this.#options.handlers;
+    const host = bareHost(this.#deps.host);
+    const at = { host, port: this.#deps.port };
+    const { hostMissing } = this.#deps.handlers;
     const listening = await this.#transport.listen(at, {
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, slot) => this.#accept(channel, slot),
       found: (isFound, missing) => this.#found(isFound, missing),
       moved: (address) => this.#moved(address),
-      failed: (why) => this.#options.log.error('listener-failed', { why }),
+      failed: (why) => this.#deps.log.error('listener-failed', { why }),
       ...(hostMissing && { missing: hostMissing }),
     });
     if (!listening.ok) return err(listenError(listening.error, at));
     this.#listening = listening.value;
     this.#watchedAt = performance.now();
     this.#stopWatching = watches.add(() => this.#checkIdle());
-    this.#detachFromPages = this.#options.pages?.({
+    this.#detachFromPages = this.#deps.pages?.({
       keys: () => this.#keys('acceptor'),
       accepted: (channel, slot) => this.#accept(channel, slot),
     });
@@ -223,8 +223,8 @@ export class ConnectionManager {
   }
 
   #found(isFound: boolean, missing?: string): void {
-    this.#options.log.info('found-elsewhere', { isFound, missing });
-    if (this.#closing === null) this.#options.handlers.found(isFound, missing);
+    this.#deps.log.info('found-elsewhere', { isFound, missing });
+    if (this.#closing === null) this.#deps.handlers.found(isFound, missing);
   }
 
   /**
@@ -233,9 +233,9 @@ export class ConnectionManager {
    */
   #moved(address: string): void {
     if (this.#listening === null || this.#closing !== null) return;
-    this.#options.log.info('other-network', { address });
+    this.#deps.log.info('other-network', { address });
     this.#listening = { ...this.#listening, address };
-    this.#options.handlers.moved(address);
+    this.#deps.handlers.moved(address);
     this.#outbound.moved();
     for (const { connection } of this.#established.values()) {
       if (connection.route().kind === 'direct') continue;
@@ -318,7 +318,7 @@ export class ConnectionManager {
   }
 
   #hello(): Hello {
-    const { features, self, nonce, promised } = this.#options;
+    const { features, self, nonce, promised } = this.#deps;
     return {
       versions: VERSIONS,
       features,
@@ -335,7 +335,7 @@ export class ConnectionManager {
 
   #keys(side: HandshakeSide): Promise<readonly Uint8Array[]> {
     const isJoining = this.#group === null && side === 'acceptor';
-    return isJoining ? Promise.resolve([]) : this.#options.keys();
+    return isJoining ? Promise.resolve([]) : this.#deps.keys();
   }
 
   #enter(from: string, close: () => void): LimiterSlot | null {
@@ -366,7 +366,7 @@ export class ConnectionManager {
 
   /** Checks a HELLO that is not authenticated yet. Null continues the handshake. */
   #checkHello(connection: Connection, hello: Hello): Refusal | null {
-    const { self, nonce } = this.#options;
+    const { self, nonce } = this.#deps;
     const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
     this.#outbound.onHello(isSelf ? null : hello.id, connection);
     if (isSelf) {
@@ -398,7 +398,7 @@ export class ConnectionManager {
   async #authorise(connection: Connection): Promise<void> {
     const remote = this.#authenticatedPeerOf(connection);
     if (remote === null) return;
-    const accessRefusal = await this.#options.authorise(remote);
+    const accessRefusal = await this.#deps.authorise(remote);
     if (connection.state !== 'proven') return;
     if (accessRefusal !== null) {
       connection.refuse(accessRefusal);
@@ -428,7 +428,7 @@ export class ConnectionManager {
     ) {
       return versionMismatch;
     }
-    return this.#options.forkRefusalFor(remoteGroupId);
+    return this.#deps.forkRefusalFor(remoteGroupId);
   }
 
   /**
@@ -453,7 +453,7 @@ export class ConnectionManager {
         if (refusal !== 'yield') connection.refuse(refusal);
         return;
       }
-      const decidesLast = this.#options.self.id > peer.id;
+      const decidesLast = this.#deps.self.id > peer.id;
       if (decidesLast && !connection.hasReceivedConfirm) return;
       const older = this.#established.get(peer.id);
       if (older === undefined || (!decidesLast && sameProcess(older.peer, peer))) {
@@ -502,7 +502,7 @@ export class ConnectionManager {
     newcomer: ConnectedPeer,
     refusal: Refusal,
   ): boolean {
-    const { hasVote } = this.#options;
+    const { hasVote } = this.#deps;
     if (hasVote(older.peer.key)) return false;
     older.connection.refuse(refusal);
     return hasVote(newcomer.key);
@@ -513,13 +513,13 @@ export class ConnectionManager {
    * that this side waits for the other side's refusal.
    */
   #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
-    const { self } = this.#options;
+    const { self } = this.#deps;
     const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, connection.hello?.group ?? null];
     // The other side is about to report that its group has forked.
     if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
       return 'yield';
     const hasOwnKey = self.identity.publicKey === peer.key;
-    if (peer.id !== self.id && !hasOwnKey) return this.#options.admit(peer);
+    if (peer.id !== self.id && !hasOwnKey) return this.#deps.admit(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
     return keepsId ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }
@@ -527,7 +527,7 @@ export class ConnectionManager {
   #onConfirm(connection: Connection): void {
     const { peer } = connection;
     if (peer === null) return;
-    if (this.#options.self.id > peer.id) {
+    if (this.#deps.self.id > peer.id) {
       if (this.#authorised.has(connection)) void this.#confirmOrRefuse(connection);
       return;
     }
@@ -558,15 +558,15 @@ export class ConnectionManager {
     const { credentials } = connection;
     if (this.#group === null && credentials?.kind === 'member') {
       this.#group = groupOf(credentials.roots);
-      this.#options.handlers.groupLearned(this.#group);
+      this.#deps.handlers.groupLearned(this.#group);
     }
-    this.#options.log.info('link-up', { peer: peer.id, address: connection.address });
-    this.#options.handlers.connected(peer, connection.hello?.features ?? 0);
+    this.#deps.log.info('link-up', { peer: peer.id, address: connection.address });
+    this.#deps.handlers.connected(peer, connection.hello?.features ?? 0);
   }
 
   /** Throttles a stranger (never a voter, and no learner): returns how long to pause reading from it, milliseconds. */
   #throttle(connection: Connection, traffic: ReadTraffic): number {
-    const { isStranger } = this.#options;
+    const { isStranger } = this.#deps;
     const link = this.#established.get(connection.hello?.id ?? 0);
     if (link?.connection !== connection || !isStranger(link.peer.key)) return 0;
     let strangers = 0;
@@ -578,8 +578,8 @@ export class ConnectionManager {
     this.#established.delete(link.peer.id);
     this.#relay.onDisconnected(link.peer.id);
     link.connection.destroy(why);
-    this.#options.log.info('link-replaced', { peer: link.peer.id, why });
-    this.#options.handlers.disconnected(link.peer.id, false);
+    this.#deps.log.info('link-replaced', { peer: link.peer.id, why });
+    this.#deps.handlers.disconnected(link.peer.id, false);
   }
 
   #ended(connection: Connection, ending: ConnectionEnd): void {
@@ -596,26 +596,26 @@ export class ConnectionManager {
     const { refusal, by } = ending;
     const { address, hello } = connection;
     const peer = hello?.id ?? null;
-    this.#options.log.debug('connection-ended', { peer, address, why: ending.why });
+    this.#deps.log.debug('connection-ended', { peer, address, why: ending.why });
     if (refusal === null || (BENIGN_REFUSALS.has(refusal.code) && refusal.code !== 'WAIT')) return;
     const { code, evidence, message } = refusal;
     const level = code === 'WAIT' ? 'debug' : 'warn';
-    this.#options.log[level]('connection-refused', { code, message, by, peer, address });
+    this.#deps.log[level]('connection-refused', { code, message, by, peer, address });
     const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
     const remote = ending.proven ? this.#authenticatedPeerOf(connection) : null;
-    const proven = remote !== null && this.#options.hasMembershipProof(remote);
+    const proven = remote !== null && this.#deps.hasMembershipProof(remote);
     const seed = this.#outbound.isToSeed(connection);
     const about = { by, peer, key, name, promised, address, seed, proven };
-    this.#options.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
+    this.#deps.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
   #lost(link: EstablishedConnection, ending: ConnectionEnd): void {
     const { id } = link.peer;
     this.#established.delete(id);
     this.#relay.onDisconnected(id);
-    this.#options.log.info('link-down', { peer: id, why: ending.why });
+    this.#deps.log.info('link-down', { peer: id, why: ending.why });
     this.#outbound.lost(link, ending);
   }
 

@@ -15,10 +15,10 @@ import { createLogger } from '../../platform/logger.ts';
 import { createGroup, type GroupIdentity } from '../keys/group-id.ts';
 import { createIdentity, createNonce, type Identity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
-import type { ConnectionRefused, ConnectionsOptions, Refusal } from './connections.ts';
+import type { ConnectionRefused, ConnectionManagerDeps, Refusal } from './connections.ts';
 
 /** Creates connection managers that can reach each other. */
-export type CreateConnections = (options: ConnectionsOptions) => ConnectionManager;
+export type CreateConnections = (options: ConnectionManagerDeps) => ConnectionManager;
 
 export const overTls: CreateConnections = (options) =>
   new ConnectionManager(options, new TlsTransport());
@@ -40,16 +40,16 @@ export interface TestPeerOptions {
   readonly identity?: Identity;
   readonly nonce?: number;
   readonly port?: number;
-  readonly keys?: ConnectionsOptions['keys'];
-  readonly admit?: ConnectionsOptions['admit'];
-  readonly judge?: ConnectionsOptions['authorise'];
-  readonly hasVote?: ConnectionsOptions['hasVote'];
+  readonly keys?: ConnectionManagerDeps['keys'];
+  readonly admit?: ConnectionManagerDeps['admit'];
+  readonly judge?: ConnectionManagerDeps['authorise'];
+  readonly hasVote?: ConnectionManagerDeps['hasVote'];
   /** Treats all other peers as if they had never been voters. */
   readonly isStranger?: boolean;
   readonly mayReach?: boolean;
   readonly firstEntryHash?: Uint8Array;
-  readonly features?: ConnectionsOptions['features'];
-  readonly frames?: ConnectionsOptions['frames'];
+  readonly features?: ConnectionManagerDeps['features'];
+  readonly frames?: ConnectionManagerDeps['frames'];
   readonly dialOverrides?: ReadonlyMap<PeerId, string>;
 }
 

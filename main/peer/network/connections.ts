@@ -146,7 +146,7 @@ export interface ConnectionHandlers {
 /** Handles the content of a feature's frame. False means malformed, and closes the connection. */
 export type FeatureFrameHandler = (from: PeerId, content: Uint8Array, key: PeerKey) => boolean;
 
-export interface ConnectionsOptions {
+export interface ConnectionManagerDeps {
   readonly self: { readonly id: PeerId; readonly name: string; readonly identity: Identity };
   /** Identifies this process; a 32-bit number that differs at every start. */
   readonly nonce: number;

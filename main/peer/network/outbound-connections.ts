@@ -19,7 +19,7 @@ import {
 import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
-import type { ConnectionsOptions, RefusalCode } from './connections.ts';
+import type { ConnectionManagerDeps, RefusalCode } from './connections.ts';
 import type { CircuitRelay } from './circuit-relay.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
 
@@ -39,7 +39,7 @@ export interface EstablishedConnection {
 }
 
 interface OutboundOwner {
-  readonly options: ConnectionsOptions;
+  readonly options: ConnectionManagerDeps;
   readonly transport: Transport;
   readonly relay: CircuitRelay;
   readonly links: ReadonlyMap<PeerId, EstablishedConnection>;

@@ -3,7 +3,7 @@
  * texts of queued drafts and messages are also kept in `localStorage`: if the page closes first, the next start puts them back into
  * the draft.
  */
-import { ifStored } from '../../../renderer/store/site-storage.ts';
+import { tryStorage } from '../../../renderer/store/site-storage.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import type { WorkerCall } from '../messages.ts';
@@ -16,12 +16,12 @@ const STORAGE_KEY = `lockstep held texts ${new URL('.', location.href).href}`;
 /** The requests that restore the held texts, in replay order: first the drafts, then the unsent messages, which are put above the draft. */
 function heldTexts(): readonly WorkerCall[] {
   return (
-    ifStored(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as WorkerCall[]) ?? []
+    tryStorage(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]') as WorkerCall[]) ?? []
   );
 }
 
 function forgetTexts(): void {
-  ifStored(() => localStorage.removeItem(STORAGE_KEY));
+  tryStorage(() => localStorage.removeItem(STORAGE_KEY));
 }
 
 function holdText(question: WorkerCall): void {
@@ -32,7 +32,7 @@ function holdText(question: WorkerCall): void {
   const all = heldTexts();
   const drafts = all.filter((one) => one.kind === 'request' && one.name === 'saveDraft');
   const held = [...drafts, replay, ...all.slice(drafts.length)];
-  ifStored(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(held)));
+  tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(held)));
 }
 
 /** Whether texts await restoring. The cached screen must not be shown then, since its draft lacks them. */

@@ -1,4 +1,4 @@
-/** JSON commands for pins, the description and pictures. Later commands wait for each. */
+/** JSON commands for pins, the description and pictures. Each finishes before the next command starts. */
 import * as v from 'valibot';
 import { setPictureFrom } from '../../files.ts';
 import { type JsonCommand, blockingCommand } from './command.ts';

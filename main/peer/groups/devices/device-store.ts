@@ -6,7 +6,7 @@ import { JsonDocument } from '../../json-document.ts';
 import type { Logger } from '../../logger.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { choicesSchema, NO_CHOICES } from './choices.ts';
-import { DEVICES_FILE } from './device-options.ts';
+import { DEVICES_FILE } from './device-host-deps.ts';
 import {
   claimSchema,
   deviceId,

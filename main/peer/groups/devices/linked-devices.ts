@@ -11,7 +11,7 @@ import { notReady } from '../error-text.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
-import type { DeviceOptions } from './device-options.ts';
+import type { DeviceHostDeps } from './device-host-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
@@ -28,7 +28,7 @@ export class LinkedDevices {
   readonly #retirement: Retirement;
   readonly #pairing: Pairing;
 
-  constructor(options: DeviceOptions) {
+  constructor(options: DeviceHostDeps) {
     const { defaultName, host = ALL_INTERFACES, log, store } = options;
     this.#store = new DeviceStore(store, newSelf(options, defaultName), log);
     const base = { ...options, host, deviceStore: this.#store };

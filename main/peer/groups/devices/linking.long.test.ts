@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { t } from '../../../../shared/i18n/texts.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../replica-host/testing/peers.ts';
-import { DEVICES_FILE, PAIRING_REF } from './device-options.ts';
+import { DEVICES_FILE, PAIRING_REF } from './device-host-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 
 describe('linking', () => {

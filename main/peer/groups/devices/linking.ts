@@ -17,7 +17,7 @@ import {
   type VouchedProfile,
   vouchedSchema,
 } from './device-note.ts';
-import { type DeviceOptions, PAIRING_REF } from './device-options.ts';
+import { type DeviceHostDeps, PAIRING_REF } from './device-host-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
@@ -33,7 +33,7 @@ export interface LinkingDeps extends DeviceDeps {
 
 /** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
 export function newSelf(
-  { kind, site }: Pick<DeviceOptions, 'kind' | 'site'>,
+  { kind, site }: Pick<DeviceHostDeps, 'kind' | 'site'>,
   name: string,
 ): LocalDevice {
   const isOnSite = kind !== 'computer' && site() !== null;

@@ -13,7 +13,7 @@ import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
-import type { DeviceOptions } from './device-options.ts';
+import type { DeviceHostDeps } from './device-host-deps.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
@@ -34,7 +34,7 @@ export interface Membership extends OpenGroupSnapshot {
 }
 
 /** What every part of the multi-device code works with. */
-export interface DeviceDeps extends DeviceOptions {
+export interface DeviceDeps extends DeviceHostDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;

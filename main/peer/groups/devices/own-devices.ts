@@ -15,7 +15,7 @@ import type { GroupSession } from '../group-session.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
-import { type DeviceOptions, DEVICES_FILE } from './device-options.ts';
+import { type DeviceHostDeps, DEVICES_FILE } from './device-host-deps.ts';
 import type { LinkedDevices } from './linked-devices.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
@@ -26,13 +26,13 @@ const SLEEP_DELAY_MAX_MS = 500;
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
-  readonly #options: DeviceOptions;
+  readonly #deps: DeviceHostDeps;
   readonly #service: OnDemand<LinkedDevices>;
   #sentAt = 0;
 
-  constructor(options: DeviceOptions) {
+  constructor(options: DeviceHostDeps) {
     const { store } = options;
-    this.#options = options;
+    this.#deps = options;
     this.#service = new OnDemand(async () => {
       const { LinkedDevices } = await import('./linked-devices.ts');
       return new LinkedDevices(options);
@@ -48,14 +48,14 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   async #load(): Promise<LinkedDevices> {
     const isNew = this.linked === null;
     const linked = await this.#service.load();
-    if (isNew) this.#options.manager.changed();
+    if (isNew) this.#deps.manager.changed();
     return linked;
   }
 
   view(): DevicesView {
     const routes = this.#routes();
     if (this.linked !== null) return { ...this.linked.view(), routes };
-    const { defaultName: name, kind } = this.#options;
+    const { defaultName: name, kind } = this.#deps;
     const self = {
       id: '',
       name,
@@ -169,7 +169,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   scheduleReconcile(): void {
     const hasSibling = ({ readMarkSync }: GroupSession): boolean => readMarkSync.hasOtherDevice;
     if (this.linked !== null) this.linked.sync.scheduleReconcile();
-    else if (this.#options.manager.list().some(hasSibling)) void this.#load();
+    else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
   }
 
   /**
@@ -177,7 +177,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
    * only be in groups that have one.
    */
   #routes(): readonly LinkRoute[] {
-    const { kind, manager, servePage, site } = this.#options;
+    const { kind, manager, servePage, site } = this.#deps;
     const open = manager
       .list()
       .filter((group) => group.status !== null && !group.hasMembershipEnded);
@@ -191,7 +191,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   #nameFrom(typed: string): string {
-    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#options.defaultName;
+    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
   }
 }
 

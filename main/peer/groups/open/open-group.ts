@@ -10,7 +10,7 @@ import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
 import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
-type OpenGroupOptions = Omit<ConversationQueriesDeps, 'files'> &
+type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
   Omit<GroupInvitesDeps, 'run'> &
   KeyVerificationDeps;
 
@@ -22,7 +22,7 @@ export class OpenGroup {
   readonly verification: KeyVerification;
   readonly #peer: PeerHandle;
 
-  constructor(options: OpenGroupOptions) {
+  constructor(options: OpenGroupDeps) {
     this.#peer = options.peer;
     this.conversation = options.conversation;
     this.files = new GroupFiles(options.peer);

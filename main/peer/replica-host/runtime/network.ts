@@ -9,7 +9,7 @@ import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { missingAddonError } from '../../missing-addon.ts';
 import { ConnectionManager } from '../../network/connection-manager.ts';
-import type { ConnectionHandlers, ConnectionsOptions } from '../../network/connections.ts';
+import type { ConnectionHandlers, ConnectionManagerDeps } from '../../network/connections.ts';
 import type { Listening, Transport } from '../../network/transport.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../../network/webrtc/signalling.ts';
@@ -25,7 +25,7 @@ export type NetworkEvents = Omit<
   ConnectionHandlers,
   'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
 > & {
-  readonly frames: ConnectionsOptions['frames'];
+  readonly frames: ConnectionManagerDeps['frames'];
   /** The address or the reachability in the status has changed. */
   readonly changed: () => void;
 };
