@@ -36,6 +36,7 @@ import {
 } from '../../../shared/record/membership.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
+import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 import { hmac, verifySignature } from '../keys/identity.ts';
 import { openWithKey, sealWithKey } from './envelope.ts';
@@ -128,4 +129,17 @@ export function openJoinRequest(sealed: Uint8Array, key: Uint8Array): JoinReques
   return verifySignature(admission.who, mailKeysSignedBytes(keys), keys.signature)
     ? { admission, greetings, isLearner, keys, signed, subscription }
     : null;
+}
+
+/** Whether the request has a valid admission with this invite, and was posted under its own Nostr key, `author`. */
+export function isAuthenticRequest(
+  { admission, keys }: JoinRequest,
+  invite: InviteKey,
+  author: string,
+): boolean {
+  return (
+    admission.invite.key === invite &&
+    keys.nostr === author &&
+    verifyAdmission(admission, verifySignature)
+  );
 }

@@ -7,14 +7,13 @@ import { encodeLearner } from '../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
-import { verifyAdmission } from '../../../shared/record/roster.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
-import { verifySignature } from '../keys/identity.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { Sealer } from './envelope.ts';
 import {
+  isAuthenticRequest,
   type JoinRequest,
   openJoinRequest,
   type Rendezvous,
@@ -121,10 +120,7 @@ export class MailAdmitter {
     const request = waiting.length < REQUESTS_MAX ? openJoinRequest(content, rendezvous.key) : null;
     if (request === null) return true;
     const { admission, keys } = request;
-    const isValid =
-      admission.invite.key === rendezvous.invite &&
-      keys.nostr === author &&
-      verifyAdmission(admission, verifySignature);
+    const isValid = isAuthenticRequest(request, rendezvous.invite, author);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
     const isLive = this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_MS;
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);

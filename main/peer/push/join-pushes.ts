@@ -37,11 +37,11 @@ export function createJoinPushes({
   status,
   subscribers,
 }: JoinPushesDeps): JoinPushes {
-  function willing(device: PeerKey): Addressee | [] {
+  function willing(device: PeerKey): { device: PeerKey; subscription: Subscription } | [] {
     const subscription = subscribers.signedBy(device);
     if (subscription?.waiting === undefined || (subscription.mutedUntil ?? 0) > wallNow())
       return [];
-    return { subscription, name: windowNamesOf(status.current().members).get(device) ?? '' };
+    return { device, subscription };
   }
 
   /**
@@ -54,10 +54,11 @@ export function createJoinPushes({
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
     const others = Object.keys(mail.subscriptions).sort((a, b) => dayOf(b) - dayOf(a));
+    const names = windowNamesOf(status.current().members);
     const phones = [
       ...[group.self, ...group.everyDeviceOf(group.self)].flatMap(willing),
       ...others.flatMap(willing).filter(({ subscription }) => subscription.level === 'all'),
-    ];
+    ].map(({ device, subscription }) => ({ subscription, name: names.get(device) ?? '' }));
     return phones
       .filter((phone) => phone === phones.find(({ name }) => name === phone.name))
       .slice(0, JOIN_PUSHES_MAX);

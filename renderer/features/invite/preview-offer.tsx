@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
-import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import type { MessageId, PeerStatus } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -84,7 +84,7 @@ export function usePreviewPin(link: string): PreviewPin | null {
   if (message === undefined || line === '' || !(offersDescription || isApplied)) return null;
   const isOn = choice ?? !declined.has(message);
   return {
-    quote: line.length > QUOTE_LENGTH_MAX ? `${truncateToLength(line, QUOTE_LENGTH_MAX)}…` : line,
+    quote: truncateWithEllipsis(line, QUOTE_LENGTH_MAX),
     isOn,
     choose: (isWanted) => {
       setChoice(isWanted);

@@ -66,6 +66,7 @@ export function EarlyMessages() {
     ),
   ];
   if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
+  const lastOwn = rows.findLastIndex(({ tick }) => tick !== null);
   return (
     <div ref={list} className="list-sizer">
       {rows.map((row, index) => {
@@ -78,7 +79,7 @@ export function EarlyMessages() {
             <EarlyRow
               {...row}
               first={beginsDay || JSON.stringify(above.face) !== JSON.stringify(row.face)}
-              isLast={index === rows.findLastIndex(({ tick }) => tick !== null)}
+              isLast={index === lastOwn}
             />
           </Fragment>
         );

@@ -7,9 +7,7 @@ import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts'
 import { isRelayOut } from '../../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { verifyAdmission } from '../../../../shared/record/roster.ts';
 import { Alarm, wallNow } from '../../clock.ts';
-import { verifySignature } from '../../keys/identity.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
   RelayFilter,
@@ -17,7 +15,13 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
-import { openJoinRequest, type Rendezvous, rendezvousOf, welcomeTagOf } from '../join-request.ts';
+import {
+  isAuthenticRequest,
+  openJoinRequest,
+  type Rendezvous,
+  rendezvousOf,
+  welcomeTagOf,
+} from '../join-request.ts';
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;
@@ -83,17 +87,13 @@ export class WaitingGuests {
   #addRequest({ author, content }: RelayItem): void {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
-    if (request?.keys.nostr !== author) return;
+    if (request === null) return;
     const { admission, keys } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
     if (who === self || (known === undefined && this.#guests.size >= GUESTS_MAX)) return;
     if (request.greetings.length <= (known?.greetings.length ?? 0)) return;
-    if (
-      admission.invite.key !== invite.ticket.invite.key ||
-      !verifyAdmission(admission, verifySignature)
-    )
-      return;
+    if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
       if (payload.kind !== 'text') return [];
