@@ -10,6 +10,7 @@ import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Members } from '../replica-host/membership/members.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { Sealer } from './envelope.ts';
 import {
@@ -35,6 +36,7 @@ const LIVE_MS = 60_000;
 export interface MailAdmitterDeps {
   readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
+  readonly members: Pick<Members, 'connected' | 'mail'>;
   readonly outbox: Outbox;
   readonly roster: Pick<MailRoster, 'isForbiddenBrowser' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
@@ -159,32 +161,41 @@ export class MailAdmitter {
         : 'refused';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);
-      if (verdict === 'refused') {
-        // An earlier request of this peer may have admitted it.
-        if (group.roster?.admittedDevices.has(admission.who) === true) {
-          this.#deliverGreetings(keys.member, greetings);
-          onAdmitted(request, false);
-        } else {
-          onRefused(request);
-        }
+      // An earlier request of this peer, or a connection, may have admitted it.
+      const isAdmitted = group.roster?.admittedDevices.has(admission.who) === true;
+      if (verdict === 'refused' && !isAdmitted) {
+        onRefused(request);
         continue;
       }
-      onAdmitted(request, true);
+      onAdmitted(request, !isAdmitted);
       // These records are sent without an await in between, so they share one write: no admission is stored without the mail keys for its
       // welcome.
-      void outbox.trySendAutomatic(
-        admissionTypeOf(admission),
-        encodeAdmission(admission),
-        verdict.sentAt,
-      );
-      if (isLearner)
-        void outbox.trySendAutomatic(LEARNER, encodeLearner({ member: keys.member, isLearner }));
-      const isStored = await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(keys));
-      if (!isStored) continue;
-      this.#deliverGreetings(keys.member, greetings);
+      if (verdict !== 'refused')
+        void outbox.trySendAutomatic(
+          admissionTypeOf(admission),
+          encodeAdmission(admission),
+          verdict.sentAt,
+        );
+      const needsKeys = !isAdmitted || this.#lacksKeys(admission.who);
+      if (!needsKeys || (await this.#publishKeys(request)))
+        this.#deliverGreetings(keys.member, greetings);
     }
     this.#isAdmitting = false;
     return nextDueAt;
+  }
+
+  /** A member that has lost its connection before it could publish its mail keys gets no welcome without them. */
+  #lacksKeys(who: PeerKey): boolean {
+    const { group, members } = this.#deps;
+    const isConnected = [...members.connected.values()].includes(who);
+    return !isConnected && !members.mail.hasKeys(who) && group.roster?.isMember(who) === true;
+  }
+
+  #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
+    const { outbox } = this.#deps;
+    if (isLearner)
+      void outbox.trySendAutomatic(LEARNER, encodeLearner({ member: keys.member, isLearner }));
+    return outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */

@@ -33,7 +33,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   const joiner = new MailJoiner({
     joinPushes: { ring },
     greetings: { addQueued: vi.fn(), markPosted: vi.fn(), markUnposted: vi.fn() },
-    invite: { group: new Uint8Array(32), relays, ticket },
+    stage: { kind: 'invited', invite: { group: new Uint8Array(32), relays, ticket } },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,

@@ -25,7 +25,7 @@ import { welcomeTagOf } from './join-request.ts';
 import { LetterComposer } from './letter-composer.ts';
 import { MailAdmitter } from './mail-admitter.ts';
 import { type MailIdentity, mailIdentityOf, signedMailKeys } from './mail-identity.ts';
-import { groupOfWelcome, MailJoiner } from './mail-joiner.ts';
+import { groupOfWelcome, type JoinStage, MailJoiner } from './mail-joiner.ts';
 import { MailPoster } from './mail-poster.ts';
 import { MailReader } from './mail-reader.ts';
 import type { MailRoster } from './mail-roster.ts';
@@ -171,6 +171,7 @@ export class MailService {
     this.#admitter = new MailAdmitter({
       core,
       group,
+      members,
       outbox,
       roster,
       sealer,
@@ -188,9 +189,8 @@ export class MailService {
     const { joinPushes } = ringing;
     this.#previewPoster = new InvitePreviewPoster({ ...deps, joinPushes, relays, roster, state });
     this.#signalling = this.#startSignalling();
-    const joining = { joinPushes, keys, network, relays, state, onChange };
-    if (group.current === null && invite !== null)
-      this.#joiner = new MailJoiner({ ...joining, greetings: deps.greetings, invite });
+    const stage = roster.relays.length === 0 ? joinStageOf(deps) : null;
+    this.#joiner = stage && new MailJoiner({ ...deps, ...owner, joinPushes, keys, stage });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
     this.renewSubscription();
@@ -232,10 +232,7 @@ export class MailService {
   }
 
   /** Null unless this peer is joining. */
-  get joiner(): Pick<
-    MailJoiner,
-    'flush' | 'isUnanswered' | 'otherGreetings' | 'postIfDue' | 'previewReader'
-  > | null {
+  get joiner(): MailJoiner | null {
     return this.#joiner;
   }
 
@@ -260,7 +257,7 @@ export class MailService {
   renewSubscription(): void {
     const subscription = this.#owner.subscription();
     if (subscription === undefined || !this.#pushSubscriptions.setOwn(subscription)) return;
-    void this.#joiner?.post();
+    void this.#joiner?.requester.post();
     this.wake();
   }
 
@@ -316,8 +313,7 @@ export class MailService {
       tags: [
         ...this.#admitter.tags(),
         ...this.#bans.tags(),
-        ...(welcomeTag === null ? [] : [welcomeTag]),
-        ...(this.#joiner === null ? [] : [this.#joiner.refusalTag]),
+        ...[welcomeTag, this.#joiner?.refusalTag ?? null].filter((tag) => tag !== null),
       ],
       invites: this.#admitter.openTags,
       welcome: welcomeTag,
@@ -403,10 +399,12 @@ export class MailService {
     this.#welcomes.report(this.#relaySubscription.isSynced);
     this.#hasUnapplied = this.#inbox.length > 0;
     if (!this.#hasUnapplied) this.#bans.report();
-    if (this.#deps.core.replica === null) {
-      this.#joiner?.trackUnanswered(this.#relaySubscription.isSynced);
-      return;
+    if (this.#owner.roster.relays.length > 0) {
+      this.#joiner?.close();
+      this.#joiner = null;
     }
+    this.#joiner?.trackUnanswered(this.#relaySubscription.isSynced);
+    if (this.#deps.core.replica === null) return;
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
     // before this peer assigns any seq.
     if (this.#collectUntil !== null && !isForced) {
@@ -479,8 +477,6 @@ export class MailService {
     const { roster, state } = this.#owner;
     const { peers, progress } = status.current();
     const own = members.mail.deviceOf(group.self);
-    this.#joiner?.close();
-    this.#joiner = null;
     if (roster.relays.length === 0) return;
     this.#pushSubscriptions.prune();
     // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
@@ -512,4 +508,11 @@ export class MailService {
     }
     state.scheduleSave();
   }
+}
+
+/** Null for a peer that has nothing to put into a join request, such as one that came with a join code. */
+function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
+  const { admission, current } = group;
+  if (current === null) return invite && { kind: 'invited', invite };
+  return admission && { kind: 'admitted', admission, group: current };
 }

@@ -240,7 +240,7 @@ export class MailStore {
   /** Resumes the request with this invite, or begins one. */
   beginJoin(invite: InviteKey, relays: readonly string[]): void {
     const resumed = this.#data.joining?.invite === invite && this.#data.joining;
-    this.#data.joining = { requestedAt: 0, ...resumed, invite, relays: [...relays] };
+    this.#update({ joining: { requestedAt: 0, ...resumed, invite, relays: [...relays] } });
   }
 
   /** Does nothing once the join has ended. */

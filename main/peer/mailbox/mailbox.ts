@@ -100,7 +100,7 @@ export class Mailbox {
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    void this.#service?.joiner?.postIfDue();
+    void this.#service?.joiner?.requester.postIfDue();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
@@ -202,9 +202,11 @@ export class Mailbox {
       (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
     const state = this.isOn || isWanted ? await this.#loadState() : null;
     if (state === null) return false;
-    if (invite !== null && inviteRelays.length > 0)
+    if (invite !== null && inviteRelays.length > 0) {
       state.beginJoin(invite.ticket.invite.key, inviteRelays);
-    else if (mayBeJoining) state.rewind(wallNow());
+      // Once the group is stored, a start has no invite link to take the relays from.
+      await state.save();
+    } else if (mayBeJoining) state.rewind(wallNow());
     this.#isFetching = this.isOn && this.#takesPart;
     this.#report();
     void this.#startOrStop();
@@ -434,9 +436,7 @@ export class Mailbox {
       ...blobs,
       unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
       ...(choice !== null && { fileServers: choice.servers }),
-      ...(this.#state?.machine.mayLackExpiredMail(wallNow()) === true && {
-        mayLackExpiredMail: true,
-      }),
+      ...(this.#mayLackExpiredMail && { mayLackExpiredMail: true }),
       ...(this.#isFetching && mayAnswer && { isFetching: true }),
       ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
       ...(withoutQuorumSince !== null && { withoutQuorumSince }),
@@ -444,9 +444,16 @@ export class Mailbox {
     };
   }
 
+  get #mayLackExpiredMail(): boolean {
+    return (
+      this.#service?.joiner?.hasMissedWelcome === true ||
+      this.#state?.machine.mayLackExpiredMail(wallNow()) === true
+    );
+  }
+
   #joinStatus(): Partial<MailboxStatus> {
     const [joining, joiner] = [this.#state?.data.joining, this.#service?.joiner];
-    const preview = joiner?.previewReader.preview;
+    const preview = joiner?.preview;
     const otherGreetings = joiner?.otherGreetings ?? [];
     return {
       ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),

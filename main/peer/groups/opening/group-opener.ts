@@ -25,6 +25,7 @@ import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
 import {
   inviteGroupId,
+  inviteGroupName,
   inviteHasRelays,
   type OpenParams,
   prefillOf,
@@ -426,6 +427,7 @@ export class GroupOpener {
       // The user may have muted or pinned the group while it was opening.
       ...(this.#deps.store.group(this.#ref) ?? {
         ...NEW_GROUP_SETTINGS,
+        title: inviteGroupName(attempt.params.inviteLink),
         openedAt,
         activeAt: openedAt,
         joinedAt: openedAt,
@@ -464,7 +466,6 @@ export class GroupOpener {
 }
 
 const NEW_GROUP_SETTINGS = {
-  title: '',
   readTo: null,
   notificationLevel: null,
   people: {},

@@ -9,6 +9,7 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../../shared/record/device-deletion.ts';
 import { LearnerDirectory } from '../../../../shared/record/learner-directory.ts';
+import type { Admission } from '../../../../shared/record/membership.ts';
 import { Roster } from '../../../../shared/record/roster.ts';
 import {
   forkPointsOf,
@@ -88,6 +89,11 @@ export class GroupState {
 
   get current(): GroupIdentity | null {
     return this.#current;
+  }
+
+  /** The admission that this peer has signed to join with an invite link. */
+  get admission(): Admission | null {
+    return this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.admission : null;
   }
 
   get admissionControl(): AdmissionControl | null {

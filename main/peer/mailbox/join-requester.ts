@@ -1,0 +1,147 @@
+/** Keeps a joining peer's join request on the relays until it is answered. It needs no invite link, only the admission signed with one. */
+import { DAY_MS } from '../../../shared/durations.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import type { SignedSubscription } from '../../../shared/push/section.ts';
+import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
+import type { Admission } from '../../../shared/record/membership.ts';
+import { Alarm, monotonicNow, wallNow } from '../clock.ts';
+import type { OutgoingItem, Relays } from '../network/nostr-relays.ts';
+import type { Greetings } from '../replica-host/commands/greetings.ts';
+import type { PeerNetwork } from '../replica-host/runtime/network.ts';
+import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
+import type { MailStore } from './mail-store.ts';
+import { postStamped } from './stamped-post.ts';
+
+/** A seed gets this long to answer before the request is posted. */
+const SEED_TIMEOUT_MS = 2_000;
+/** A request is posted again after this long, because the request or its welcome may have expired. */
+export const REPOST_MS = 2 * DAY_MS;
+/** The wait after a post that no relay has stored. */
+const RETRY_MS = 60_000;
+
+export interface JoinRequesterDeps {
+  readonly admission: Admission;
+  readonly groupId: Uint8Array;
+  readonly origin: Uint8Array;
+  /** After this time a first request is pointless. 0 if the invite does not expire, or has already admitted this peer. */
+  readonly deadline: number;
+  readonly greetings: Pick<
+    Greetings,
+    'addQueued' | 'isDue' | 'markPosted' | 'markUnposted' | 'sign'
+  >;
+  readonly keys: MailIdentity;
+  readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
+  readonly relays: Pick<Relays, 'post'>;
+  readonly state: MailStore;
+  /** A relay has stored the request. */
+  readonly onPosted: () => void;
+}
+
+export class JoinRequester {
+  readonly #deps: JoinRequesterDeps;
+  readonly #abort = new AbortController();
+  readonly #alarm = new Alarm(() => void this.post());
+  /** The post that still waits for the rate limit; null once its request is built. */
+  #queuedPost: Promise<void> | null = null;
+  #hasFailed = false;
+
+  constructor(deps: JoinRequesterDeps) {
+    this.#deps = deps;
+    const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
+    // The greetings may have been posted with an earlier invite.
+    if (requestedAt === 0) deps.greetings.markUnposted();
+    const waitMs = deps.greetings.isDue
+      ? 0
+      : Math.min(REPOST_MS, requestedAt + REPOST_MS - wallNow());
+    this.#alarm.set(monotonicNow() + Math.max(SEED_TIMEOUT_MS, waitMs));
+  }
+
+  /** The last post has reached too few relays. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /**
+   * The invite has expired before any request was posted. A request that was posted in time may have been granted, and then asking again
+   * brings a new welcome.
+   */
+  get hasExpiredUnposted(): boolean {
+    const { deadline, state } = this.#deps;
+    return state.data.joining?.requestedAt === 0 && deadline !== 0 && wallNow() > deadline;
+  }
+
+  /** Posts the request now, unless a relay has a recent one with all greetings. */
+  async postIfDue(): Promise<void> {
+    const { greetings, state } = this.#deps;
+    const requestedAt = state.data.joining?.requestedAt ?? 0;
+    if (wallNow() - requestedAt > REPOST_MS || greetings.isDue) await this.post();
+  }
+
+  /** Posts the request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
+  async post(): Promise<void> {
+    const { greetings, state } = this.#deps;
+    const { joining } = state.data;
+    if (joining === null || this.hasExpiredUnposted) return;
+    this.#alarm.clear();
+    this.#hasFailed = false;
+    greetings.addQueued();
+    await (this.#queuedPost ??= this.#postOnce(joining.relays));
+  }
+
+  close(): void {
+    this.#abort.abort();
+    this.#alarm.clear();
+  }
+
+  async #postOnce(relays: readonly string[]): Promise<void> {
+    const { admission, greetings, groupId, keys, network, origin, state } = this.#deps;
+    const { key, tag } = rendezvousOf(groupId, admission.invite.key);
+    let records: readonly Message[] = [];
+    const build = (): Promise<OutgoingItem> => {
+      this.#queuedPost = null;
+      records = greetings.sign(origin);
+      const signed = state.data.subscriptions[keys.identity.publicKey];
+      const request = {
+        admission,
+        keys: signedMailKeys(keys, network.member),
+        isLearner: network.isLearner,
+        signed,
+        subscription: signed && legacySubscriptionOf(signed),
+        greetings: records,
+      };
+      return Promise.resolve({ signer: keys.signer, tag, content: sealJoinRequest(request, key) });
+    };
+    const result = await postStamped(this.#deps, {
+      relays,
+      priority: () => 'text',
+      signal: this.#abort.signal,
+      build,
+    });
+    if (this.#abort.signal.aborted) return;
+    const copies = result?.storedAt.length ?? 0;
+    this.#hasFailed = copies < Math.min(2, relays.length);
+    this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
+    if (copies === 0) return;
+    state.updateJoin({ requestedAt: wallNow() });
+    if (!this.#hasFailed) greetings.markPosted(records.length);
+    this.#deps.onPosted();
+  }
+}
+
+/** The subscription as older apps read it in a join request. */
+function legacySubscriptionOf({ content, owner }: SignedSubscription): Subscription | undefined {
+  const subscription = decodeSubscription(encodeUtf8(content), owner);
+  if (subscription === null) return undefined;
+  const { admitted, navigate, notice, tag, target } = subscription;
+  return {
+    target,
+    navigate,
+    tag,
+    level: 'all',
+    muted: [],
+    previews: false,
+    notice: admitted ?? notice,
+  };
+}
