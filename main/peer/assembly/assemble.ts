@@ -30,6 +30,7 @@ import { Outbox } from '../replica-host/commands/outbox.ts';
 import { OwnAdditions } from '../replica-host/commands/own-additions.ts';
 import { ReducedPictures } from '../replica-host/commands/reduced-pictures.ts';
 import { TopicCommands } from '../replica-host/commands/topic-commands.ts';
+import { Directories } from '../replica-host/directories.ts';
 import { MetadataStore } from '../replica-host/folder-metadata.ts';
 import { History } from '../replica-host/history.ts';
 import { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
@@ -50,6 +51,7 @@ import { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
 import { routeIncoming } from './incoming.ts';
 import { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { PeerNetwork } from '../replica-host/runtime/network.ts';
+import { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
 import { Refusals } from '../replica-host/runtime/refusals.ts';
 import { Shutdown } from './shutdown.ts';
 import { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
@@ -128,10 +130,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...base,
     invite,
     inviteStore,
-    onTurnedAway: () => {
-      status.invalidate();
-      core.schedule();
-    },
+    onTurnedAway: () => status.invalidate(),
   });
   const detached: DetachedMessages = new DetachedMessages({
     ...base,
@@ -148,16 +147,29 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     events: () => incoming,
   });
   const { features = OWN_FEATURES } = options;
-  const members = new Members({ ...base, features, group, network });
+  const directories = new Directories(group);
+  const online = new OnlinePeers(network);
+  const members = new Members({ directories, features, group, online, outbox });
   const status: StatusReporter = new StatusReporter({
     ...base,
+    directories,
     group,
     members,
     network,
     mailbox: () => mailbox.status,
     withInfo: (plain) => infoDirectory.extend(plain),
   });
-  const groupParts: GroupParts = { ...base, detached, group, history, members, network, status };
+  const groupParts: GroupParts = {
+    ...base,
+    detached,
+    directories,
+    group,
+    history,
+    members,
+    network,
+    online,
+    status,
+  };
 
   // What reacts to the log and the connections
   const learners = new Learners({ ...groupParts, isLearner: options.learner === true });
@@ -174,10 +186,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isLearner: (key) => members.isLearner(key),
     isOwnDevice: (key) => group.isSelf(key),
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
-    onPicture: () => {
-      status.invalidate();
-      core.schedule();
-    },
+    onPicture: () => status.invalidate(),
   });
   const host: HostParts = {
     ...groupParts,

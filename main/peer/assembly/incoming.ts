@@ -19,11 +19,11 @@ export interface IncomingDeps extends FeatureParts {
 }
 
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
-  const { clockMonitor, core, files, forkOffers, members, network, recent, startup, status } = deps;
+  const { clockMonitor, core, files, forkOffers, network, online, recent, startup, status } = deps;
   return {
     groupLearned: (group: GroupIdentity) => void startup.join(group),
     connected: (peer, features) => {
-      members.onConnected(peer, features);
+      online.onConnected(peer, features);
       files.onConnected(peer);
       recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
@@ -34,7 +34,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
         network.sendPresence({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
     },
     disconnected: (peer, refused) => {
-      const key = members.onDisconnected(peer);
+      const key = online.onDisconnected(peer);
       files.onDisconnected(peer);
       recent.onDisconnected(peer);
       if (key !== null) {
@@ -62,7 +62,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
  * record, so it ends the connection.
  */
 function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
-  const { access, core, group, members, network } = deps;
+  const { access, core, group, network, online } = deps;
   if (exceedsReplyQueue(network, from, message)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
   if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
@@ -77,7 +77,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     return;
   }
   access.applyRemovals(messagesIn(verified));
-  if (verified.kind === 'heartbeat' && !wasNeverVoter) members.trackReachable(from, verified.hears);
+  if (verified.kind === 'heartbeat' && !wasNeverVoter) online.trackReachable(from, verified.hears);
   if ('commitIndex' in verified && !wasNeverVoter)
     deps.recent.trackCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });

@@ -22,7 +22,8 @@ export class ReadyDispatcher {
 
   /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
   apply({ committed, events, status: changed }: Ready): void {
-    const { access, clockMonitor, forkOffers, lifecycle, members, options, status } = this.#deps;
+    const { access, clockMonitor, forkOffers, lifecycle, members, online, options, status } =
+      this.#deps;
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
@@ -32,10 +33,10 @@ export class ReadyDispatcher {
     if (status.isDirty) this.#deps.infoDirectory.refresh();
     access.disconnectUnconfirmed();
     if (changed !== null) {
-      members.trackQuorum(changed);
+      online.trackQuorum(changed);
       forkOffers.trackQuorum(changed.established);
     }
-    members.resetVoterBackoff();
+    online.resetVoterBackoff();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.emitIfDue();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed) options.onFinal?.(committed);
@@ -43,9 +44,9 @@ export class ReadyDispatcher {
   }
 
   #applyFinal(entry: Entry, source: Source): void {
-    const { access, additions, detached, group, members, recentSource, status } = this.#deps;
+    const { access, additions, detached, directories, group, recentSource, status } = this.#deps;
     group.trackFirstEntry(entry);
-    const change = members.applyFinal(entry);
+    const change = directories.applyFinal(entry);
     if (change === 'roster') access.enforceAdmission(entry);
     if (change !== null && source === 'live') status.invalidate();
     if (entry.kind !== 'message') return;
@@ -64,7 +65,7 @@ export class ReadyDispatcher {
 
   #applyPending(message: Message, source: Source): void {
     if (source === 'live') this.#deps.access.applyPending(message);
-    else this.#deps.members.applyPending(message);
+    else this.#deps.directories.applyPending(message);
     this.#applyMessage(message, null, source);
   }
 
@@ -89,12 +90,12 @@ export class ReadyDispatcher {
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
   async replay(durable: DurableState): Promise<Entry | undefined> {
-    const { additions, group, history, members, outbox } = this.#deps;
+    const { additions, directories, group, history, outbox } = this.#deps;
     const { commitIndex } = durable;
     const first = commitIndex === 0 ? undefined : await history.first();
     if (first !== undefined) group.trackFirstEntry(first);
     for await (const entries of group.forks.length > 0 ? history.all('voters', commitIndex) : []) {
-      for (const entry of entries) members.applyVoters(entry);
+      for (const entry of entries) directories.applyVoters(entry);
     }
     // This device's edits are replayed before deletions, so that a deletion can clean up its message's orphaned edits.
     for await (const edits of history.all({ additionsBy: group.self }, commitIndex)) {

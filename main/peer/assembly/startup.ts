@@ -48,11 +48,11 @@ export class Startup {
   async start(): Promise<Result<null, PeerError>> {
     const {
       checkedOptions,
+      directories,
       dispatcher,
       files,
       group,
       lifecycle,
-      members,
       metadata,
       network,
       options,
@@ -69,7 +69,7 @@ export class Startup {
     // The log is replayed before the peer listens, because admission control needs the roster.
     const first = durable === null ? undefined : await dispatcher.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
-    if (members.departed.has(group.self) && options.staysReadable !== true)
+    if (directories.profile.departed.has(group.self) && options.staysReadable !== true)
       return err(LEFT_PERMANENTLY);
     const listening = await network.listen();
     if (!listening.ok) return listening;
@@ -221,11 +221,12 @@ export class Startup {
    * name has changed.
    */
   #announceName(): void {
-    const { core, group, members, metadata, outbox, status } = this.#deps;
+    const { core, directories, group, metadata, outbox, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: MemberView): boolean => key === group.self;
     const listed = core.replica?.status().members.find(isSelf)?.name;
-    const announced = members.announcedName ?? (group.person === group.self ? listed : name);
+    const announced =
+      directories.profile.announcedBy(group.self) ?? (group.person === group.self ? listed : name);
     const self = status.current().members.find(isSelf);
     if (announced !== name && self?.name !== name) void outbox.send(MEMBER_NAME, encodeUtf8(name));
     else if (self?.departed === true) void outbox.send(MEMBER_NAME, encodeUtf8(self.name));

@@ -45,7 +45,7 @@ import { nameError } from '../replica-host/peer-options.ts';
 
 export interface InfoCommandsDeps extends Pick<
   HostParts,
-  'files' | 'group' | 'history' | 'members' | 'metadata' | 'outbox' | 'status'
+  'directories' | 'files' | 'group' | 'history' | 'metadata' | 'online' | 'outbox' | 'status'
 > {
   readonly info: GroupInfo;
 }
@@ -203,15 +203,15 @@ export class InfoCommands implements GroupInfoHandlers {
    * newer app that has never seen a quorum has announced none either, but it is no voter, or has mail keys.
    */
   #wouldShowPlaceholder(): boolean {
-    const { members, status } = this.#deps;
+    const { directories, online, status } = this.#deps;
     const { established, members: all } = status.current();
     if (established) return false;
-    const connected = new Set(members.connected.values());
+    const connected = new Set(online.connected.values());
     return all
       .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
       .filter(
         ({ features, key, learner }) =>
-          features === undefined && !learner && members.mail.deviceOf(key) === null,
+          features === undefined && !learner && directories.mail.deviceOf(key) === null,
       )
       .some(({ joined, key }) => joined !== undefined || connected.has(key));
   }

@@ -6,7 +6,7 @@ import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../sha
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
 
-export type InfoDirectoryDeps = Pick<HostParts, 'files' | 'group' | 'members'>;
+export type InfoDirectoryDeps = Pick<HostParts, 'directories' | 'files' | 'group'>;
 
 export class InfoDirectory {
   readonly info: GroupInfo;
@@ -45,10 +45,10 @@ export class InfoDirectory {
   }
 
   #currentPeople(): ReadonlySet<PersonKey> {
-    const { group, members } = this.#deps;
+    const { directories, group } = this.#deps;
     const devices = [...(group.roster?.admittedDevices.keys() ?? [])];
     const current = devices.filter(
-      (key) => group.roster?.isMember(key) && !members.departed.has(key),
+      (key) => group.roster?.isMember(key) && !directories.profile.departed.has(key),
     );
     return new Set(current.map((key) => group.personOf(key)));
   }

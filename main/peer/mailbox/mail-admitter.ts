@@ -10,8 +10,9 @@ import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { Directories } from '../replica-host/directories.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
+import type { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
 import type { Sealer } from './envelope.ts';
 import {
   isAuthenticRequest,
@@ -36,7 +37,8 @@ const LIVE_MS = 60_000;
 export interface MailAdmitterDeps {
   readonly core: Pick<CoreRunner, 'input' | 'replica'>;
   readonly group: GroupState;
-  readonly members: Pick<Members, 'connected' | 'mail'>;
+  readonly directories: Pick<Directories, 'mail'>;
+  readonly online: Pick<OnlinePeers, 'isConnected'>;
   readonly outbox: Outbox;
   readonly roster: Pick<MailRoster, 'isForbiddenBrowser' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
@@ -186,9 +188,12 @@ export class MailAdmitter {
 
   /** A member that has lost its connection before it could publish its mail keys gets no welcome without them. */
   #lacksKeys(who: PeerKey): boolean {
-    const { group, members } = this.#deps;
-    const isConnected = [...members.connected.values()].includes(who);
-    return !isConnected && !members.mail.hasKeys(who) && group.roster?.isMember(who) === true;
+    const { directories, group, online } = this.#deps;
+    return (
+      !online.isConnected(who) &&
+      !directories.mail.hasKeys(who) &&
+      group.roster?.isMember(who) === true
+    );
   }
 
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {

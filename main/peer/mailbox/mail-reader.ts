@@ -25,7 +25,7 @@ import { verifySignature } from '../keys/identity.ts';
 import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
 import type { ForkOffers } from '../replica-host/membership/fork-offers.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { Directories } from '../replica-host/directories.ts';
 import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import { chainHash } from '../record/verification.ts';
@@ -46,7 +46,7 @@ export interface MailReaderDeps {
   readonly detached: Pick<DetachedMessages, 'add' | 'flush' | 'has'>;
   readonly forkOffers: Pick<ForkOffers, 'receive'>;
   readonly group: GroupState;
-  readonly members: Pick<Members, 'mail'>;
+  readonly directories: Pick<Directories, 'mail'>;
   readonly roster: Pick<MailRoster, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
@@ -69,9 +69,9 @@ export class MailReader {
 
   /** Whether a letter comes from a current member, under the keys that it has published. */
   isFromMember({ box, letter, nostr }: ReceivedLetter): boolean {
-    const { group, members } = this.#deps;
+    const { directories, group } = this.#deps;
     const { key } = letter.sender;
-    const device = members.mail.deviceOf(key);
+    const device = directories.mail.deviceOf(key);
     return device?.nostr === nostr && device.box === box && group.roster?.isMember(key) === true;
   }
 

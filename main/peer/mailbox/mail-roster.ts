@@ -8,6 +8,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
+import type { Directories } from '../replica-host/directories.ts';
 import type { Members } from '../replica-host/membership/members.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
@@ -15,8 +16,9 @@ import { addressOf } from './nostr/address.ts';
 
 export interface MailRosterDeps {
   readonly core: Pick<CoreRunner, 'replica'>;
+  readonly directories: Directories;
   readonly group: GroupState;
-  readonly members: Members;
+  readonly members: Pick<Members, 'isLearner'>;
   readonly status: Pick<StatusReporter, 'current'>;
 }
 
@@ -29,13 +31,13 @@ export class MailRoster {
 
   /** The group's current relays, without the replaced ones. */
   get relays(): readonly string[] {
-    const { group, members } = this.#deps;
-    return group.roster === undefined ? [] : members.mail.relays(group.roster);
+    const { directories, group } = this.#deps;
+    return group.roster === undefined ? [] : directories.mail.relays(group.roster);
   }
 
   get fileServerChoice(): ReturnType<BlobDirectory['choice']> {
-    const { group, members } = this.#deps;
-    return group.roster === undefined ? null : members.blobs.choice(group.roster);
+    const { directories, group } = this.#deps;
+    return group.roster === undefined ? null : directories.blobs.choice(group.roster);
   }
 
   get fileServers(): readonly string[] {
@@ -61,10 +63,10 @@ export class MailRoster {
    * The members' devices with published mail keys. A device with a low-order X25519 key is left out, since nothing can be sealed for it.
    */
   get #published(): readonly MailDevice[] {
-    const { group, members } = this.#deps;
+    const { directories, group } = this.#deps;
     if (group.roster === undefined) return [];
-    return members.mail
-      .devices(group.roster, members.departed)
+    return directories.mail
+      .devices(group.roster, directories.profile.departed)
       .filter(({ box }) => !isLowOrderKey(box));
   }
 
@@ -92,7 +94,7 @@ export class MailRoster {
   }
 
   get #overlap(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
-    const { core, group, members } = this.#deps;
+    const { core, directories, group } = this.#deps;
     const { roster } = group;
     const pending = () =>
       core.replica === null ? [] : uncommittedInReplica(core.replica.inspect());
@@ -101,7 +103,7 @@ export class MailRoster {
       (one) => isUsableWithinGrace(one, wall) && roster?.isMakerEntitled(one) === true,
     );
     return {
-      replaced: roster === undefined ? [] : members.mail.replaced(roster, pending),
+      replaced: roster === undefined ? [] : directories.mail.replaced(roster, pending),
       invitedAt: (key) =>
         roster?.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
         0,
@@ -111,11 +113,13 @@ export class MailRoster {
 
   /** The other current members that mail can't reach, because they are not among {@link devices}. */
   get unreachable(): readonly PeerKey[] {
-    const { group, members } = this.#deps;
+    const { directories, group } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
     return [...(group.roster?.admittedDevices.keys() ?? [])].filter(
       (key) =>
-        !reachable.has(key) && group.roster?.isMember(key) === true && !members.departed.has(key),
+        !reachable.has(key) &&
+        group.roster?.isMember(key) === true &&
+        !directories.profile.departed.has(key),
     );
   }
 

@@ -109,12 +109,11 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const { core, forkOffers, group, identity, invite, members } = deps;
-    const { network, outbox, presence } = deps;
+    const { forkOffers, group, identity, invite, network, presence } = deps;
     const { onChange, relays, ringing, roster, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
-    this.#pushSubscriptions = new SubscriptionStore({ group, identity, members, state });
+    this.#pushSubscriptions = new SubscriptionStore({ ...deps, state });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
     const readTo = (): Seq => presence?.readTo() ?? 0;
@@ -169,10 +168,7 @@ export class MailService {
     });
     this.#refusals = new RefusalNotices({ group, notices, roster });
     this.#admitter = new MailAdmitter({
-      core,
-      group,
-      members,
-      outbox,
+      ...deps,
       roster,
       sealer,
       state,
@@ -361,7 +357,7 @@ export class MailService {
   #onUnreadable({ author, createdAt }: RelayItem): void {
     const { roster, state } = this.#owner;
     const sender = roster.others.find(({ nostr }) => nostr === author);
-    const own = this.#deps.members.mail.deviceOf(this.#deps.group.self);
+    const own = this.#deps.directories.mail.deviceOf(this.#deps.group.self);
     if (sender !== undefined && own !== null && createdAt > own.publishedAt)
       state.trackUnreadableEnvelope(createdAt);
   }
@@ -473,10 +469,10 @@ export class MailService {
 
   /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   #syncWithGroup(): void {
-    const { core, group, members, network, outbox, status } = this.#deps;
+    const { core, directories, group, network, outbox, status } = this.#deps;
     const { roster, state } = this.#owner;
     const { peers, progress } = status.current();
-    const own = members.mail.deviceOf(group.self);
+    const own = directories.mail.deviceOf(group.self);
     if (roster.relays.length === 0) return;
     this.#pushSubscriptions.prune();
     // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
@@ -498,7 +494,7 @@ export class MailService {
     if (strangers.length > 0)
       core.input({ kind: 'mail', mail: { kind: 'members', members: strangers } });
     for (const { commit, key } of peers) {
-      if (this.#heartbeats.get(key) === commit || members.mail.deviceOf(key) === null) continue;
+      if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);
       state.machine.heartbeat(key, commit, now());
     }

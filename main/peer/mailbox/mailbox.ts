@@ -75,7 +75,7 @@ export class Mailbox {
 
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
-    return !this.#deps.members.mail.isEmpty && this.#roster.relays.length > 0;
+    return !this.#deps.directories.mail.isEmpty && this.#roster.relays.length > 0;
   }
 
   /** See `BlobService.reachesAllDevices`. */
@@ -155,13 +155,13 @@ export class Mailbox {
 
   /** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
   get #phonesNeedComputer(): boolean {
-    const { members, status } = this.#deps;
+    const { online, status } = this.#deps;
     return status
       .current()
       .members.filter(isCurrentMember)
       .some(({ features = 0, key, learner }) => {
         if (learner !== true) return false;
-        if (members.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
+        if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
         const known = this.#state?.data.members[key];
         return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
       });
@@ -234,7 +234,7 @@ export class Mailbox {
 
   /** Called after each turn of the replica. */
   afterTurn({ committed, events, status }: Ready): void {
-    if (this.#deps.members.mail.isEmpty && this.#state === null) return;
+    if (this.#deps.directories.mail.isEmpty && this.#state === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
     // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
@@ -313,9 +313,9 @@ export class Mailbox {
    * before. The options' `choose` lists count as applied, so that they can't override an admin's later choice.
    */
   #recover(state: MailStore, damage: PeerError): void {
-    const { group, lifecycle, members, options } = this.#deps;
+    const { directories, group, lifecycle, options } = this.#deps;
     state.updateSettings({
-      isOut: this.isOn && members.mail.deviceOf(group.self) === null,
+      isOut: this.isOn && directories.mail.deviceOf(group.self) === null,
       chosen: [...(options?.choose ?? [])],
       chosenServers: [...(options?.fileServers?.choose ?? [])],
     });
@@ -378,12 +378,12 @@ export class Mailbox {
 
   /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */
   async #withdrawKeys(): Promise<void> {
-    const { core, group, members, outbox } = this.#deps;
+    const { core, directories, group, outbox } = this.#deps;
     if (
       this.#hasWithdrawn ||
       core.replica === null ||
       !this.isOn ||
-      members.mail.deviceOf(group.self) === null
+      directories.mail.deviceOf(group.self) === null
     )
       return;
     this.#hasWithdrawn = true;
@@ -400,7 +400,7 @@ export class Mailbox {
 
   /** Emits the status and the deliveries, each only if it has changed. */
   #report(): void {
-    const { core, lifecycle, status } = this.#deps;
+    const { group, lifecycle, status } = this.#deps;
     if (this.#isClosed) return;
     const { deliveries, unposted } = this.#deliveryReport();
     this.#status = this.#currentStatus(unposted);
@@ -413,9 +413,8 @@ export class Mailbox {
       lifecycle.emit({ kind: 'mail-deliveries', deliveries });
     if (this.#reported.status === before.status) return;
     status.invalidate();
-    if (core.replica !== null) core.schedule();
-    else if (this.#deps.group.current === null)
-      lifecycle.emit({ kind: 'status', status: status.current() });
+    // A joining peer has no replica, and so no turns.
+    if (group.current === null) lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
   #currentStatus(unposted: number): MailboxStatus | null {

@@ -7,7 +7,7 @@ function device() {
   const store = new SubscriptionStore({
     group: { roster: { isMember: () => true, removed } },
     identity,
-    members: { departed: new Set() },
+    directories: { profile: { departed: new Set() } },
     state: { data, scheduleSave: vi.fn() },
   });
   const sign = (subscription) =>

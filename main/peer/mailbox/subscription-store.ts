@@ -7,13 +7,13 @@ import { bytesOfHex, hexOf } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import { type Identity, verifySignature } from '../keys/identity.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { Directories } from '../replica-host/directories.ts';
 import type { MailStore } from './mail-store.ts';
 
 export interface SubscriptionStoreDeps {
   readonly group: Pick<GroupState, 'roster'>;
   readonly identity: Identity;
-  readonly members: Pick<Members, 'departed'>;
+  readonly directories: Pick<Directories, 'profile'>;
   readonly state: Pick<MailStore, 'scheduleSave' | 'data'>;
 }
 
@@ -55,10 +55,10 @@ export class SubscriptionStore {
 
   /** Forgets the subscriptions of former members. */
   prune(): void {
-    const { group, members, state } = this.#deps;
+    const { directories, group, state } = this.#deps;
     const { subscriptions } = state.data;
     for (const owner of Object.keys(subscriptions))
-      if (group.roster?.removed.has(owner) === true || members.departed.has(owner))
+      if (group.roster?.removed.has(owner) === true || directories.profile.departed.has(owner))
         Reflect.deleteProperty(subscriptions, owner);
   }
 }

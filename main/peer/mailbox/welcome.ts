@@ -11,7 +11,7 @@ import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { History } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { Directories } from '../replica-host/directories.ts';
 import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import type { LogStore } from '../storage/log-store.ts';
@@ -32,7 +32,7 @@ export interface WelcomeDeps {
   readonly detached: Pick<DetachedMessages, 'all'>;
   readonly group: GroupState;
   readonly history: History;
-  readonly members: Pick<Members, 'mail'>;
+  readonly directories: Pick<Directories, 'mail'>;
   readonly status: Pick<StatusReporter, 'current'>;
   readonly store: Pick<LogStore, 'readEntries'>;
 }
@@ -101,7 +101,7 @@ function distinct(records: readonly Message[]): readonly Message[] {
 
 /** The records that this peer needs to reconnect after losing its log, such as the relays and the mail keys. */
 export async function bootstrapRecordsOf(
-  deps: Pick<WelcomeDeps, 'group' | 'history' | 'members'>,
+  deps: Pick<WelcomeDeps, 'directories' | 'group' | 'history'>,
   { commit, pending }: Pick<Scope, 'commit' | 'pending'>,
 ): Promise<readonly Message[]> {
   const scope = { who: deps.group.self, commit, pending };
@@ -131,12 +131,12 @@ interface Scope {
  * `room`, the newest members are left out, but never a removal, or the chains of admissions of the two peers.
  */
 async function membershipRecords(
-  { group, history, members }: Pick<WelcomeDeps, 'group' | 'history' | 'members'>,
+  { directories, group, history }: Pick<WelcomeDeps, 'directories' | 'group' | 'history'>,
   { commit, pending, who }: Scope,
   room: number,
 ): Promise<readonly Message[]> {
   const roster = must(group.roster, 'a member has a roster');
-  const choices = new Set(members.mail.choices(roster).map(({ id }) => id));
+  const choices = new Set(directories.mail.choices(roster).map(({ id }) => id));
   const latest = new Map<string, Message>();
   const keepLatest = (record: Message): void => {
     const slot = contextSlotOf(record, 'welcome');

@@ -37,7 +37,7 @@ const DIRECT_MS = 3_000;
 
 export interface PushSenderDeps extends Pick<
   SubscribersDeps,
-  'group' | 'members' | 'readBy' | 'status'
+  'directories' | 'group' | 'readBy' | 'status'
 > {
   readonly history: PushRecordTrackerDeps['history'];
   readonly identity: Identity;
@@ -136,7 +136,7 @@ export class PushSender implements Ringing {
 
   /** Handles the replica's new records, to notify the browser peers whose push subscription only computers have. */
   handleReplicaRecords(records: readonly Message[]): void {
-    const sealed = [...this.#deps.members.push.all].filter(
+    const sealed = [...this.#deps.directories.push.all].filter(
       ([key]) => !(key in this.#mail.subscriptions),
     );
     if (!this.canRing || sealed.length === 0) return;

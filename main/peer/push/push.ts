@@ -67,7 +67,7 @@ export class Push {
   afterTurn({ committed, events, status }: Ready): void {
     if (committed.length === 0 && events.length === 0 && status === null) return;
     void this.#publisher?.then((publisher) => publisher.reconcile());
-    if (this.#deps.members.push.all.size === 0) return;
+    if (this.#deps.directories.push.all.size === 0) return;
     const pending = events.flatMap((event) =>
       event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
         ? [event.message]

@@ -46,8 +46,8 @@ export class PushRecordPublisher {
 
   /** Writes a record unless the newest one is up to date. */
   reconcile(): void {
-    const { group, identity, mailbox, members, status, transport } = this.#deps;
-    const [wanted, published] = [this.#wanted, members.push.all.get(group.self)];
+    const { directories, group, identity, mailbox, members, status, transport } = this.#deps;
+    const [wanted, published] = [this.#wanted, directories.push.all.get(group.self)];
     if (this.#isWriting || group.roster?.isMember(group.self) !== true) return;
     const older = new Set(
       membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),

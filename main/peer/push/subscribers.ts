@@ -10,7 +10,7 @@ import type { Sealer } from '../mailbox/envelope.ts';
 import type { MailRoster, MailRosterDeps } from '../mailbox/mail-roster.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
 
-export interface SubscribersDeps extends Pick<MailRosterDeps, 'group' | 'members' | 'status'> {
+export interface SubscribersDeps extends Pick<MailRosterDeps, 'directories' | 'group' | 'status'> {
   readonly mail: MailState;
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
@@ -32,10 +32,10 @@ export class Subscribers {
   }
 
   all(): readonly PushSubscriber[] {
-    const { mail, members } = this.#deps;
+    const { directories, mail } = this.#deps;
     const keys = new Set([
       ...Object.keys(mail.subscriptions),
-      ...members.push.all.keys(),
+      ...directories.push.all.keys(),
       ...this.requested.keys(),
     ]);
     return [...keys]
@@ -55,10 +55,10 @@ export class Subscribers {
 
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
-    const { group, mail, members, roster } = this.#deps;
-    const isMember = group.roster?.isMember(key) === true && !members.departed.has(key);
+    const { directories, group, mail, roster } = this.#deps;
+    const isMember = group.roster?.isMember(key) === true && !directories.profile.departed.has(key);
     if (!isMember || roster.isForbiddenBrowser(key)) return null;
-    const source = mail.subscriptions[key] ?? members.push.all.get(key);
+    const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
     return this.#decoded.get(source) ?? null;
@@ -102,11 +102,13 @@ export class Subscribers {
    * subscriber's own come first, then the lowest key.
    */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
-    const { group, members } = this.#deps;
+    const { directories, group } = this.#deps;
     const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;
     const isAhead = (one: PeerKey): boolean =>
-      rank(one) < rank(group.self) && members.mail.deviceOf(one) !== null && this.#isOnline(one);
-    return members.push.all.get(key)?.recipients.some(isAhead) === false
+      rank(one) < rank(group.self) &&
+      directories.mail.deviceOf(one) !== null &&
+      this.#isOnline(one);
+    return directories.push.all.get(key)?.recipients.some(isAhead) === false
       ? 'this-computer'
       : 'another-computer';
   }

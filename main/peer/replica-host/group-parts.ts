@@ -1,18 +1,22 @@
 /** The dependencies of the components that watch the log and the connections. base-parts.ts explains the layers. */
 import type { BaseParts } from './base-parts.ts';
+import type { Directories } from './directories.ts';
 import type { History } from './history.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { Members } from './membership/members.ts';
 import type { DetachedMessages } from './recent/detached-messages.ts';
 import type { PeerNetwork } from './runtime/network.ts';
+import type { OnlinePeers } from './runtime/online-peers.ts';
 import type { StatusReporter } from './runtime/status-reporter.ts';
 
 /** Adds the group with its log, its connections and its members. */
 export interface GroupParts extends BaseParts {
   readonly detached: DetachedMessages;
+  readonly directories: Directories;
   readonly group: GroupState;
   readonly history: History;
   readonly members: Members;
   readonly network: PeerNetwork;
+  readonly online: OnlinePeers;
   readonly status: StatusReporter;
 }

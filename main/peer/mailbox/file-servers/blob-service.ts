@@ -39,7 +39,7 @@ export interface BlobServiceDeps
     Pick<FileSenderDeps, 'history' | 'log' | 'outbox' | 'roster' | 'state'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
-    Pick<HostParts, 'files' | 'identity' | 'members'> {
+    Pick<HostParts, 'directories' | 'files' | 'identity'> {
   readonly folder: string;
   readonly options: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */
@@ -75,7 +75,7 @@ export class BlobService implements FileMailer {
   #isClosed = false;
 
   constructor(deps: BlobServiceDeps) {
-    const { folder, group, identity, log, members, options, roster, state } = deps;
+    const { directories, folder, group, identity, log, options, roster, state } = deps;
     const { allowed = [], isMetered } = options?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
@@ -83,7 +83,7 @@ export class BlobService implements FileMailer {
       roster,
       state,
       client: new BlossomClient(allowed, identity.privateKey),
-      directory: members.blobs,
+      directory: directories.blobs,
       self: group.self,
       announce: () => {
         this.#news.made++;

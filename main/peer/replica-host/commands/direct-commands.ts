@@ -16,7 +16,7 @@ import { CLOSED_BEFORE_STORED, badCommand } from './command-errors.ts';
 
 export interface DirectCommandsDeps extends Pick<
   HostParts,
-  'group' | 'identity' | 'members' | 'outbox'
+  'directories' | 'group' | 'identity' | 'outbox'
 > {
   readonly membership: Pick<MembershipCommands, 'invites' | 'makeInvite'>;
 }
@@ -40,7 +40,7 @@ export class DirectCommands {
 
   /** The aliases of both people in this chat. */
   get aliases(): readonly Uint8Array[] {
-    return this.#deps.members.aliases.all;
+    return this.#deps.directories.aliases.all;
   }
 
   /** Turns a group that this peer has just founded into a direct chat. */

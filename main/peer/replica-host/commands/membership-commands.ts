@@ -59,7 +59,7 @@ const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited
 
 export type MembershipCommandsDeps = Pick<
   HostParts,
-  'clockMonitor' | 'core' | 'group' | 'identity' | 'members' | 'network' | 'outbox' | 'status'
+  'clockMonitor' | 'core' | 'directories' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
 >;
 
 interface Removal {
@@ -249,7 +249,7 @@ export class MembershipCommands implements MembershipHandlers {
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
-    const relays = roster === undefined ? [] : this.#deps.members.mail.relays(roster);
+    const relays = roster === undefined ? [] : this.#deps.directories.mail.relays(roster);
     const people = roster?.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
       group: group.id,

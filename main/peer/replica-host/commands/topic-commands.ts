@@ -33,7 +33,7 @@ import type { HostParts } from '../host-parts.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import { badCommandAsync, badCommand } from './command-errors.ts';
 
-export type TopicCommandsDeps = Pick<HostParts, 'group' | 'history' | 'members' | 'outbox'>;
+export type TopicCommandsDeps = Pick<HostParts, 'directories' | 'group' | 'history' | 'outbox'>;
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };
@@ -58,7 +58,7 @@ export class TopicCommands implements TopicHandlers {
   #idFor(name: string): Result<TopicId, PeerError> {
     const wrong = topicNameError(name);
     if (wrong !== null) return badCommand(wrong);
-    const { topics } = this.#deps.members;
+    const topics = this.#deps.directories.topics.all;
     const known = findTopicByName(topics, name);
     if (known !== undefined) return ok(known.id);
     if (topics.length + this.#opening.size >= TOPICS_MAX)
@@ -104,7 +104,7 @@ export class TopicCommands implements TopicHandlers {
     { name, topic }: { readonly topic: TopicId; readonly name: string },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
-    const other = findTopicByName(this.#deps.members.topics, name);
+    const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
     if (wrong !== null) return badCommandAsync(wrong);
@@ -158,7 +158,7 @@ export class TopicCommands implements TopicHandlers {
   }
 
   #find(topic: TopicId): TopicView | undefined {
-    return this.#deps.members.topics.find(({ id }) => id === topic);
+    return this.#deps.directories.topics.all.find(({ id }) => id === topic);
   }
 
   #send(act: TopicAction, correlationId?: unknown): Promise<SendOutcome> {

@@ -14,7 +14,7 @@ import { decodeRemovalEvidence, type RemovalEvidence } from './removal-evidence.
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
-  'core' | 'group' | 'lifecycle' | 'members' | 'network' | 'status'
+  'core' | 'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'status'
 > {
   readonly learners: Learners;
 }
@@ -44,7 +44,7 @@ export class AccessEnforcer {
    * once before the current `Ready` is finished.
    */
   applyPending(message: Message): boolean {
-    if (!this.#deps.members.applyPending(message)) return false;
+    if (!this.#deps.directories.applyPending(message)) return false;
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');
     this.#deps.status.invalidate();
     return true;
@@ -67,7 +67,7 @@ export class AccessEnforcer {
 
   /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
   enforceAdmission(entry: Entry): void {
-    const { group, lifecycle, members } = this.#deps;
+    const { group, lifecycle, online } = this.#deps;
     if (
       group.roster?.isFinalMember(group.self) === true &&
       group.roster.finalPersonOf(group.self) !== group.person
@@ -75,13 +75,12 @@ export class AccessEnforcer {
       lifecycle.fail(NOT_LINKED);
       return;
     }
-    const isPresent = (who: PeerKey): boolean =>
-      who === group.self || [...members.connected.values()].includes(who);
+    const isPresent = (who: PeerKey): boolean => who === group.self || online.isConnected(who);
     const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
-    for (const [id, key] of members.connected) if (key === who) this.#disconnect(id, refusal);
+    for (const [id, key] of online.connected) if (key === who) this.#disconnect(id, refusal);
   }
 
   /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
@@ -127,18 +126,18 @@ export class AccessEnforcer {
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
-    const { core, group, lifecycle, members } = this.#deps;
+    const { core, directories, group, lifecycle, online } = this.#deps;
     const removed = group.roster?.removed ?? new Map<PeerKey, Message>();
     if (removed.has(group.self)) {
       lifecycle.stopAsRemoved();
       return;
     }
-    for (const [id, key] of members.connected) {
+    for (const [id, key] of online.connected) {
       const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learners.enforce();
-    const former = new Set([...members.departed, ...removed.keys()]);
+    const former = new Set([...directories.profile.departed, ...removed.keys()]);
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;
@@ -147,10 +146,10 @@ export class AccessEnforcer {
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   disconnectUnconfirmed(): void {
-    const { group, members } = this.#deps;
+    const { group, online } = this.#deps;
     const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;
-    for (const [id, key] of members.connected)
+    for (const [id, key] of online.connected)
       if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
   }
 

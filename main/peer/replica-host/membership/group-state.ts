@@ -105,7 +105,7 @@ export class GroupState {
   }
 
   /**
-   * Only two components may change the roster: `Members` applies records, and `AccessEnforcer` applies the evidence of this
+   * Only two components may change the roster: `Directories` applies records, and `AccessEnforcer` applies the evidence of this
    * peer's own removal.
    */
   get mutableRoster(): Roster | undefined {

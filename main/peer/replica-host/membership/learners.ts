@@ -6,7 +6,7 @@ import type { GroupParts } from '../group-parts.ts';
 
 export interface LearnersDeps extends Pick<
   GroupParts,
-  'core' | 'group' | 'members' | 'network' | 'outbox'
+  'core' | 'group' | 'network' | 'online' | 'outbox'
 > {
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
@@ -26,9 +26,9 @@ export class Learners {
   enforce(): void {
     this.#reportToReplica();
     this.#correctOwnRecord();
-    const { group, members, network } = this.#deps;
-    for (const [id, key] of members.connected) {
-      const refusal = members.hasAnnouncedLearner(key) ? group.refusalForLearner(key) : null;
+    const { group, network, online } = this.#deps;
+    for (const [id, key] of online.connected) {
+      const refusal = online.hasAnnouncedLearner(key) ? group.refusalForLearner(key) : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
     }
   }

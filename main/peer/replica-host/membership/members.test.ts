@@ -1,30 +1,11 @@
-/** The peers that are dialled without backoff, and what is known of a member that has announced nothing. */
+/** What is known of a member that has announced nothing. */
 import { expect, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES, recordFeaturesIn } from '../../../../shared/features.ts';
 import { displayNamesOf } from '../../../../shared/names.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
-import { Members, type MembersDeps } from './members.ts';
-
-function membersWith(expectPeers: (ids: readonly number[]) => void): Members {
-  const network = { connections: { resetBackoff: expectPeers } };
-  return new Members({ group: { self: keyOf(1) }, network, features: 0 } as unknown as MembersDeps);
-}
-
-test('a peer expects the peers that a connected member reports as reachable', () => {
-  const expected = vi.fn<(ids: readonly number[]) => void>();
-  membersWith(expected).trackReachable(2, [3, 4]);
-  expect(expected).toHaveBeenLastCalledWith([3, 4]);
-});
-
-test('a peer expects the voters for as long as it has no quorum', () => {
-  const expected = vi.fn<(ids: readonly number[]) => void>();
-  const members = membersWith(expected);
-  for (const established of [false, true]) {
-    members.trackQuorum({ established, lists: [[1, 2, 3]] });
-    members.resetVoterBackoff();
-  }
-  expect(expected.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
-});
+import { Directories } from '../directories.ts';
+import { OnlinePeers } from '../runtime/online-peers.ts';
+import { Members } from './members.ts';
 
 /** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
 function olgas(
@@ -37,8 +18,9 @@ function olgas(
   const personOf = (key: string) => key;
   const roster = { admittedDevices, personOf, admins: new Set(), removed: new Map() };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
-  const members = new Members({ group, features: 0 } as unknown as MembersDeps);
-  vi.spyOn(members.mail, 'hasKeys').mockReturnValue(hasMailKeys);
+  const directories = new Directories(group);
+  const members = new Members({ directories, group, online: new OnlinePeers({}), features: 0 });
+  vi.spyOn(directories.mail, 'hasKeys').mockReturnValue(hasMailKeys);
   return [...admittedDevices.keys()].map((key, at) =>
     members.describe(
       { id: at + 2, key, name: 'Olga', address: '', voter: false },

@@ -5,10 +5,12 @@ import { hexOf } from '../../bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { Members } from '../membership/members.ts';
 import type { BaseParts } from '../base-parts.ts';
+import type { Directories } from '../directories.ts';
 import type { PeerNetwork } from './network.ts';
 import { disconnectedStatus, joiningStatus } from './status.ts';
 
 export interface StatusReporterDeps extends Pick<BaseParts, 'core' | 'lifecycle'> {
+  readonly directories: Pick<Directories, 'profile' | 'topics'>;
   readonly group: GroupState;
   readonly members: Members;
   readonly network: PeerNetwork;
@@ -30,8 +32,10 @@ export class StatusReporter {
     return this.#isDirty;
   }
 
+  /** Something outside the replica has changed. The end of this turn, or else the next turn, emits the status. */
   invalidate(): void {
     this.#isDirty = true;
+    this.#deps.core.schedule();
   }
 
   current(): PeerStatus {
@@ -43,15 +47,15 @@ export class StatusReporter {
 
   /** Adds what the replica does not know. */
   extend(status: ReplicaStatus): PeerStatus {
-    const { group, members, network } = this.#deps;
+    const { directories, group, members, network } = this.#deps;
     const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
     return this.#deps.withInfo({
       ...status,
       groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => members.describe(member, status)),
       ...(group.person !== group.self && { person: group.person }),
-      groupName: members.groupName,
-      ...(members.topics.length > 0 && { topics: members.topics }),
+      groupName: directories.profile.groupName,
+      ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
       ...(direct && founder && { direct: { founder, to: direct.name } }),
       ...(group.learners.areForbidden && { browsersForbidden: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),

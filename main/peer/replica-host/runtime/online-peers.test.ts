@@ -1,0 +1,19 @@
+/** The peers that are dialled without backoff. */
+import { expect, test, vi } from 'vitest';
+import { OnlinePeers } from './online-peers.ts';
+
+test('a peer expects the peers that a connected member reports as reachable', () => {
+  const resetBackoff = vi.fn();
+  new OnlinePeers({ connections: { resetBackoff } }).trackReachable(2, [3, 4]);
+  expect(resetBackoff).toHaveBeenLastCalledWith([3, 4]);
+});
+
+test('a peer expects the voters for as long as it has no quorum', () => {
+  const resetBackoff = vi.fn();
+  const online = new OnlinePeers({ connections: { resetBackoff } });
+  for (const established of [false, true]) {
+    online.trackQuorum({ established, lists: [[1, 2, 3]] });
+    online.resetVoterBackoff();
+  }
+  expect(resetBackoff.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
+});
