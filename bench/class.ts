@@ -36,21 +36,24 @@ const learners: Peer[] = [];
 async function joinAsLearner(url: URL, id: number): Promise<Watcher> {
   const texts = new Set<string>();
   let check = (): void => undefined;
-  const peer = await startPeer({
-    id,
-    name: `Pupil ${id}`,
-    data: join(launcher.folder, `pupil-${id}`),
-    invite: url.hash.slice(1),
-    learner: true,
-    createTransport: () => pageTransport({ host: '127.0.0.1', port: Number(url.port) }),
-    onFinal: (entries) => {
-      for (const { body, kind } of entries) {
+  const peer = await startPeer(
+    {
+      id,
+      name: `Pupil ${id}`,
+      data: join(launcher.folder, `pupil-${id}`),
+      invite: url.hash.slice(1),
+      learner: true,
+      createTransport: () => pageTransport({ host: '127.0.0.1', port: Number(url.port) }),
+    },
+    (event) => {
+      if (event.kind !== 'final') return;
+      for (const { body, kind } of event.entries) {
         const payload = kind === 'message' ? payloadOf(body) : null;
         if (payload?.kind === 'text') texts.add(payload.text);
       }
       check();
     },
-  });
+  );
   learners.push(peer);
   return (text) =>
     new Promise((resolve, reject) => {

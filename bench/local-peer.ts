@@ -3,7 +3,8 @@ import { freePort } from '../e2e/free-port.ts';
 import { PEOPLE } from '../e2e/long-history.ts';
 import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/peer.ts';
 import { createLogger } from '../main/platform/logger.ts';
-import type { PeerEvent, PeerId } from '../shared/model.ts';
+import type { PeerId } from '../shared/model.ts';
+import type { PeerEvent } from '../main/peer/peer-event.ts';
 import { ok } from '../shared/result.ts';
 
 export async function startPeer(

@@ -38,11 +38,9 @@ const newcomer = await startPeer(
     dial,
     data: join(scratch, 'newcomer'),
     invite: invite.value.link,
-    onFinal: (entries) => {
-      if ((entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();
-    },
   },
   (event) => {
+    if (event.kind === 'final' && (event.entries.at(-1)?.seq ?? 0) >= last) loaded.resolve();
     if (event.kind === 'ready') report('connected');
     if (event.kind === 'pending' && event.message.id === newest)
       report('the newest message is there');

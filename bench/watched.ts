@@ -89,10 +89,9 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));
 const cluster = new Cluster();
-const peer = await startPeer({
-  data: join(folder, 'data'),
-  id: ID,
-  onFinal: (entries) => onFinal(entries.filter(({ kind }) => kind === 'message').length),
+const peer = await startPeer({ data: join(folder, 'data'), id: ID }, (event) => {
+  if (event.kind === 'final')
+    onFinal(event.entries.filter(({ kind }) => kind === 'message').length);
 });
 try {
   const invite = await peer.membership.makeInvite({ until: 0, uses: 0 });

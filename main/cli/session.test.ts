@@ -2,7 +2,8 @@
 import { PassThrough } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { PeerError, PeerEvent } from '../../shared/model.ts';
+import type { PeerError } from '../../shared/model.ts';
+import type { PeerEvent } from '../peer/peer-event.ts';
 import { chain, epoch, idOf, keyOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
@@ -23,7 +24,7 @@ class FakePeer {
   /** Resolves when the peer has opened. */
   opening: Promise<void> = Promise.resolve();
   tell: (event: PeerEvent) => void = () => undefined;
-  onFinal: (entries: readonly Entry[]) => void = () => undefined;
+  onFinal = (entries: readonly Entry[]): void => this.tell({ kind: 'final', entries });
   unstoredCount = 0;
   stored: readonly Entry[] = [];
   left = 0;
@@ -32,11 +33,10 @@ class FakePeer {
   abandoned = 0;
 
   async open(
-    { onFinal }: PeerOptions,
+    _: PeerOptions,
     onEvent: (event: PeerEvent) => void,
   ): Promise<Result<Peer, PeerError>> {
     this.tell = onEvent;
-    this.onFinal = onFinal ?? this.onFinal;
     await this.opening;
     return this.refusal === null ? ok(this as unknown as Peer) : err(this.refusal);
   }

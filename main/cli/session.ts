@@ -3,7 +3,8 @@
  * backpressure, and shuts it down on a command, a signal, the end of input or a fatal error. The JSON and terminal
  * interfaces interpret lines and show events.
  */
-import type { MessageId, PeerError, PeerEvent, Seq } from '../../shared/model.ts';
+import type { MessageId, PeerError, Seq } from '../../shared/model.ts';
+import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/replica-host/membership/fork.ts';
@@ -107,10 +108,9 @@ export class HeadlessSession {
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(fork?: ForkRequest): Promise<PeerError | null> {
     const { facts, pages: _address, ...options } = this.#options;
-    const onFinal = (entries: readonly Entry[]): void => this.#onFinal(entries);
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(fork && { fork, name: null }) };
-    const opened = await openPeer({ ...how, ...this.#services, log: this.#log, onFinal }, (event) =>
+    const opened = await openPeer({ ...how, ...this.#services, log: this.#log }, (event) =>
       this.#onEvent(event),
     );
     if (!opened.ok) {
@@ -183,6 +183,11 @@ export class HeadlessSession {
         this.#interface?.flush?.();
         if (!this.#ending && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
         else this.#finish(this.#exitCode);
+        return;
+      case 'final':
+        this.#onFinal(event.entries);
+        return;
+      case 'file-holders':
         return;
       case 'fork-offered':
         this.#offeredFork = event.roots;

@@ -2,14 +2,15 @@
  * The contract between the session and the headless peer's two interfaces, JSON and terminal: an interface shows events
  * and handles input lines. session.ts owns start-up, shutdown and signals.
  */
-import type { PeerError, PeerEvent } from '../../shared/model.ts';
+import type { PeerError } from '../../shared/model.ts';
+import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
 import type { ForkRequest } from '../peer/replica-host/membership/fork.ts';
 import type { LeaveMode, Peer } from '../peer/assembly/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
-export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' }>;
+export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' | 'file-holders' | 'final' }>;
 
 export interface HeadlessInterface {
   readonly show: (event: ShownEvent) => void;

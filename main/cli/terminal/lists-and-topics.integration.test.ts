@@ -28,9 +28,9 @@ test('a user creates a list in a topic, picks an option, and finds the result in
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
       openStore: openLocalStore,
       log: createLogger({ level: 'silent' }),
-      onFinal: (entries) => terminal.showFinal(entries),
     },
     (event) => {
+      if (event.kind === 'final') terminal.showFinal(event.entries);
       if (event.kind === 'status' || event.kind === 'error') terminal.show(event);
     },
   );

@@ -4,7 +4,7 @@
  */
 import { pushTransport } from '#platform/push';
 import { OWN_FEATURES } from '../../../shared/features.ts';
-import type { PeerEvent } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
 import { InfoDirectory } from '../group-info/info-directory.ts';

@@ -3,7 +3,8 @@
  * assemble.ts wires the components around the replica.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import type { PeerError, PeerEvent, PeerStatus, PeerId, Seq } from '../../../shared/model.ts';
+import type { PeerError, PeerStatus, PeerId, Seq } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
 import { ok, type Result } from '../../../shared/result.ts';

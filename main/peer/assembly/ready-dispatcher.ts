@@ -22,8 +22,7 @@ export class ReadyDispatcher {
 
   /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
   apply({ committed, events, status: changed }: Ready): void {
-    const { access, clockMonitor, forkOffers, lifecycle, members, online, options, status } =
-      this.#deps;
+    const { access, clockMonitor, forkOffers, lifecycle, members, online, status } = this.#deps;
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
@@ -39,7 +38,8 @@ export class ReadyDispatcher {
     online.resetVoterBackoff();
     if (changed?.established === true && changed.progress === null) members.announceFeatures();
     forkOffers.emitIfDue();
-    if (committed.length > 0 && !lifecycle.isClosingOrFailed) options.onFinal?.(committed);
+    if (committed.length > 0 && !lifecycle.isClosingOrFailed)
+      lifecycle.emit({ kind: 'final', entries: committed });
     status.flush(changed);
   }
 

@@ -1,6 +1,7 @@
 /** An invite from a computer with a slow clock: the inviter is warned, and the joining peer learns the cause. */
 import { expect, onTestFinished, test } from 'vitest';
-import type { PeerError, PeerEvent } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { openPeer } from './peer.ts';
 import {
   joinPeer,

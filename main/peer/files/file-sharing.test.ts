@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
-import type { PeerEvent } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {

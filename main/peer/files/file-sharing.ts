@@ -8,7 +8,8 @@ import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isOnServer } from '../../../shared/mailbox/status.ts';
-import type { FileState, MessageId, PeerEvent, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { FileState, MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { IsSigned } from '../../../shared/record/payload.ts';
@@ -80,7 +81,6 @@ export interface FileSharingOptions {
   readonly quota?: DiskQuota;
   readonly keepFiles?: number | null;
   readonly log: Logger;
-  readonly onHolders?: (file: FileState) => void;
 }
 
 /** The components that exist only after loading has finished, and until closing. */
@@ -102,8 +102,8 @@ export class FileSharing implements QuotaTenant {
   readonly #deps: FileSharingDeps;
   readonly #index: FileIndex;
   readonly #changes = new FileChangeThrottle((digest, change) => {
-    if (change === 'bytes') this.#deps.emit({ kind: 'file', ...this.#stateOf(digest) });
-    else this.#deps.options.onHolders?.(this.#stateOf(digest));
+    const kind = change === 'bytes' ? 'file' : 'file-holders';
+    this.#deps.emit({ kind, ...this.#stateOf(digest) });
     if (this.#pictures.some((one) => one.digest === digest)) this.#deps.onPicture?.();
   });
   readonly #quota: DiskQuota;

@@ -55,6 +55,11 @@ export interface ConversationDeps
   readonly onListNotice: (notice: ListNotice) => void;
 }
 
+export type ConversationListener = Pick<
+  ConversationDeps,
+  'onCorrection' | 'onCounted' | 'onListNotice' | 'onRowsChanged' | 'onUnread'
+>;
+
 interface OrderedPending extends FoldedPending {
   readonly order: PendingOrder;
   readonly messages: readonly PendingMessage[];

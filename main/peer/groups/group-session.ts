@@ -13,9 +13,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs, GroupHandlers } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerStatus, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
-import { personOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/result.ts';
-import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../bytes.ts';
 import { wallNow } from '../clock.ts';
 import type { Logger } from '../logger.ts';
@@ -39,6 +37,7 @@ import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients } from './unreplicated.ts';
+import { logSourceOf, readMarksOf } from './open/conversation-sources.ts';
 import { OpenGroup } from './open/open-group.ts';
 
 export interface GroupSessionDeps extends PeerEventHandlerDeps {
@@ -128,7 +127,7 @@ export class GroupSession implements GroupHandlers {
       lastStatus: () => this.lastStatus,
       pollStatus: () => this.peer?.status(),
       readTo: () => this.settings?.readTo ?? 0,
-      send: (seq, to) => this.peerIfOpen?.sendPresence({ kind: 'has-read', seq }, to),
+      send: (seq, to) => this.open?.peer.sendPresence({ kind: 'has-read', seq }, to),
       raise: (marks) => this.readState.raise(marks),
       onReadElsewhere: (unread) => {
         if (unread === 0) notifier.onRead(ref, 'elsewhere');
@@ -141,9 +140,9 @@ export class GroupSession implements GroupHandlers {
       readPending: () => this.settings?.readPending ?? {},
       self: () => this.#self,
       lastStatus: () => this.lastStatus,
-      pollStatus: () => this.peerIfOpen?.status(),
+      pollStatus: () => this.open?.peer.status(),
       clockOffsetOf: (device) => this.clockOffsets.of(device),
-      send: (presence) => this.peerIfOpen?.sendPresence(presence),
+      send: (presence) => this.open?.peer.sendPresence(presence),
       onViewChanged: () => this.#emitPresence(),
       known: this.settings?.people ?? {},
       remember: (people) => store.updateGroupLater(ref, { people }),
@@ -188,14 +187,14 @@ export class GroupSession implements GroupHandlers {
 
   /** Whether another member is connected and not suspected of having failed. */
   get hasConnectedPeer(): boolean {
-    const peers = this.peerIfOpen?.status().peers ?? [];
+    const peers = this.open?.peer.status().peers ?? [];
     return peers.some(isLive);
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
   get unreplicatedFiles(): number {
-    const peer = this.peerIfOpen;
-    return peer !== null && hasRecipients(peer.status())
+    const peer = this.open?.peer;
+    return peer !== undefined && hasRecipients(peer.status())
       ? peer.latestInstance.files.undelivered
       : 0;
   }
@@ -235,7 +234,7 @@ export class GroupSession implements GroupHandlers {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.conversation : null;
-    const deliveries = this.peerIfOpen?.latestInstance.mailbox.deliveries() ?? [];
+    const deliveries = this.open?.peer.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.overview;
     return {
       phase: this.phase,
@@ -277,10 +276,6 @@ export class GroupSession implements GroupHandlers {
     return this.opener.attempt?.openGroup?.conversation ?? null;
   }
 
-  get peerIfOpen(): PeerHandle | null {
-    return this.phase.kind === 'open' ? this.peer : null;
-  }
-
   /** The last status that the peer has reported, also after the group has ended. */
   get lastStatus(): PeerStatus | null {
     return this.#events.lastStatus;
@@ -293,7 +288,7 @@ export class GroupSession implements GroupHandlers {
 
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
-    if (this.peerIfOpen !== null) this.#events.onPolledStatus(this.peerIfOpen.status());
+    if (this.open !== null) this.#events.onPolledStatus(this.open.peer.status());
   }
 
   #createOpenGroup(
@@ -302,56 +297,22 @@ export class GroupSession implements GroupHandlers {
     { group: origin, key, person }: PeerReadyEvent,
     onFailed: ConversationDeps['onFailed'],
   ): OpenGroup {
-    const { notifier, onCardChanged, site, store, views } = this.#deps;
+    const { site, store, views } = this.#deps;
     this.#self = person ?? key;
     const conversation = new Conversation({
+      ...logSourceOf(peer, this),
+      ...readMarksOf(this),
+      ...this.#events.conversationListener(
+        () => attempt === this.opener.attempt && attempt.isShown,
+      ),
       group: bytesOfHex(origin),
       self: this.#self,
-      onFailed,
       views,
       folder: store.folderOf(this.ref),
       wasTruncated: attempt.params.fork !== undefined,
-      commit: peer.status().commit,
-      readTo: this.settings?.readTo ?? null,
-      joined: () => ownMemberOf(peer.status())?.joined ?? null,
-      readPending: this.settings?.readPending,
-      sentElsewhere: () => this.settings?.lastSentElsewhere,
-      isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
-      activeAt: this.settings?.activeAt,
-      joinedAt: () => this.settings?.joinedAt ?? wallNow(),
-      order: () => pendingOrderOf(this.lastStatus ?? peer.status()),
-      personOf: (device) => personOf(device, (this.lastStatus ?? peer.status()).members),
       isBehind: () => this.#events.isBehind,
-      read: async (from) => {
-        const instance = await peer.whenRunning();
-        const packed = await instance.history.packedEntries(from);
-        return {
-          packed,
-          decided: instance.decisionsFrom(from),
-          clocks: this.clockOffsets.update(instance.clocks),
-        };
-      },
-      clocks: () => this.clockOffsets.update(peer.latestInstance.clocks),
-      onRowsChanged: (change) => {
-        if (attempt !== this.opener.attempt || !attempt.isShown) return;
-        this.#deps.emit({ kind: 'rows-changed', payload: change });
-        this.#events.onActivity(this.conversation?.newest ?? null);
-      },
-      onCounted: () => {
-        this.readMarkSync.onCounted(() => this.conversation?.unread.total.count ?? 0);
-        onCardChanged();
-      },
-      onListNotice: (notice) => this.#events.onListNotice(notice),
-      topicReadState: () => {
-        const { muted = [], readIn = {} } = this.settings ?? {};
-        return { topics: this.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
-      },
-      onUnread: (message) => this.#events.onUnread(message),
-      isAdmin: (who) => {
-        const { members } = peer.status();
-        return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
-      },
-      onCorrection: (correction) => notifier.onCorrection(this.ref, correction),
+      isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
+      onFailed,
     });
     return new OpenGroup({
       peer,

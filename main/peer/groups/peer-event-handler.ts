@@ -1,34 +1,28 @@
-/** Handles every event of one group's peer: updates the session's parts, and emits renderer events and notifications. */
+/** Handles every event of one group's peer and conversation: updates the session's parts, and emits renderer events and notifications. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupPhase, GroupRef, ListNotice } from '../../../shared/ipc/contract.ts';
 import {
   isLive,
   type PeerError,
-  type PeerEvent,
   type PeerKey,
   type PeerStatus,
   type PendingMessage,
   type Seq,
 } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../clock.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
-import type { Conversation } from './conversation.ts';
+import type { Conversation, ConversationListener } from './conversation.ts';
 import type { DirectChatState } from './direct-chat-state.ts';
 import type { UnreadMessage } from './reading/incoming-messages.ts';
 import type { MailboxSetup } from './mailbox/mailbox-setup.ts';
-import { inviteGroupName } from './opening/opening.ts';
 import type { PeerHandle } from './peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
 import type { ReadMarkSync } from './reading/read-mark-sync.ts';
 import { groupTitleOf, newestMessageOf, ownMemberOf } from './group-card.ts';
-import type {
-  ContentEvent,
-  GroupOpenerListener,
-  OpeningAttempt,
-  PresenceHooks,
-} from './opening/group-opener.ts';
+import type { ContentEvent, GroupOpenerListener, PresenceHooks } from './opening/group-opener.ts';
 import type { NotifiableMessage, Notifier } from './notifier.ts';
 import type { OverviewState } from './overview/overview-state.ts';
 import type { ReadState } from './reading/read-state.ts';
@@ -39,7 +33,7 @@ import type { TraceSharing } from './trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 
 export interface PeerEventHandlerDeps {
-  readonly notifier: Pick<Notifier, 'onAdmitted' | 'onListNotice' | 'onMessage'>;
+  readonly notifier: Pick<Notifier, 'onAdmitted' | 'onCorrection' | 'onListNotice' | 'onMessage'>;
   readonly store: SettingsStore;
   /** Emits an event to the windows. */
   readonly emit: (event: GroupEvent) => void;
@@ -51,6 +45,7 @@ export interface PeerEventHandlerDeps {
 interface SessionParts {
   readonly ref: GroupRef;
   readonly phase: GroupPhase;
+  readonly peer: PeerHandle | null;
   readonly conversation: Conversation | null;
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatState;
@@ -102,6 +97,25 @@ export class PeerEventHandler implements GroupOpenerListener {
     };
   }
 
+  /** `isShown`: whether the windows show this conversation, and not the one of an earlier or later attempt. */
+  conversationListener(isShown: () => boolean): ConversationListener {
+    const [session, { emit, notifier, onCardChanged }] = [this.#session, this.#deps];
+    return {
+      onRowsChanged: (change) => {
+        if (!isShown()) return;
+        emit({ kind: 'rows-changed', payload: change });
+        this.#onActivity(session.conversation?.newest ?? null);
+      },
+      onCounted: () => {
+        session.readMarkSync.onCounted(() => session.conversation?.unread.total.count ?? 0);
+        onCardChanged();
+      },
+      onUnread: (message) => this.#onUnread(message),
+      onListNotice: (notice) => this.#onListNotice(notice),
+      onCorrection: (correction) => notifier.onCorrection(session.ref, correction),
+    };
+  }
+
   onStarted(peer: PeerHandle): void {
     this.#session.traceSharing.attach(peer);
   }
@@ -110,11 +124,11 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#session.readState.rewindTo(after);
   }
 
-  onOpened({ params }: Readonly<OpeningAttempt>, peer: PeerHandle, hasWaited: boolean): void {
+  onOpened(peer: PeerHandle, hasWaited: boolean): void {
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && this.#session.directChat.colours === undefined)
-      this.#deps.notifier.onAdmitted(this.#session.ref, inviteGroupName(params.inviteLink));
+      this.#deps.notifier.onAdmitted(this.#session.ref, this.#session.settings?.title ?? '');
   }
 
   onWarning(warning: PeerError): void {
@@ -157,13 +171,14 @@ export class PeerEventHandler implements GroupOpenerListener {
     onCardChanged();
   }
 
-  onFinal({ openGroup, peer }: Readonly<OpeningAttempt>, entries: readonly Entry[]): void {
+  #onFinal(entries: readonly Entry[]): void {
+    const { conversation, peer } = this.#session;
     const sentElsewhere = this.#session.readMarkSync.lastSentElsewhereIn(entries);
     if (sentElsewhere !== undefined) {
       this.#session.readState.trackSentElsewhere(sentElsewhere);
       this.#session.readMarkSync.onSentElsewhere();
     }
-    openGroup?.conversation.addFinal(entries);
+    conversation?.addFinal(entries);
     this.#session.presences.trackFinal(entries);
     // The peer emits no event when it has caught up.
     if (this.#isBehind && peer !== null) this.#isBehind = isBehind(peer.status());
@@ -174,6 +189,9 @@ export class PeerEventHandler implements GroupOpenerListener {
       case 'status':
         this.onStatus(event.status);
         return;
+      case 'final':
+        this.#onFinal(event.entries);
+        return;
       case 'accepted':
       case 'pending':
         this.#onPending(event);
@@ -181,7 +199,8 @@ export class PeerEventHandler implements GroupOpenerListener {
       case 'mail-deliveries':
         this.#deps.emit({ kind: 'deliveries-changed', payload: event.deliveries });
         return;
-      case 'file': {
+      case 'file':
+      case 'file-holders': {
         const { kind: _, ...state } = event;
         this.#deps.emit({ kind: 'file-changed', payload: state });
         return;
@@ -205,10 +224,10 @@ export class PeerEventHandler implements GroupOpenerListener {
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
     const isNewest =
       message.payload.kind === 'text' && message.sentAt > (this.#session.settings?.activeAt ?? 0);
-    this.onActivity(isNewest ? message : null);
+    this.#onActivity(isNewest ? message : null);
   }
 
-  onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {
+  #onUnread({ isInOtherTopic, isMention, isMissed, message, ...unread }: UnreadMessage): void {
     const summary = newestMessageOf(unread, this.#lastStatus);
     const { settings } = this.#session;
     if (summary === null || settings === null) return;
@@ -226,13 +245,13 @@ export class PeerEventHandler implements GroupOpenerListener {
     });
   }
 
-  onListNotice(notice: ListNotice): void {
+  #onListNotice(notice: ListNotice): void {
     const { settings } = this.#session;
     if (settings !== null) this.#deps.notifier.onListNotice(notificationFieldsOf(settings), notice);
     this.#deps.emit({ kind: 'list-notice', payload: notice });
   }
 
-  onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
+  #onActivity(newest: Pick<PendingMessage, 'sentAt'> | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
     if (newest !== null) this.#deps.store.updateGroupLater(this.#session.ref, { activeAt });

@@ -1,12 +1,7 @@
 /** Suspending a peer for system sleep: which events reach its group, and which must not. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type {
-  FatalCode,
-  PeerError,
-  PeerEvent,
-  PeerStatus,
-  SendOutcome,
-} from '../../../shared/model.ts';
+import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';

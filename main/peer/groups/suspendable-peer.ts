@@ -3,7 +3,8 @@
  * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
  * answer, and a data folder is never opened while it is still in use.
  */
-import type { PeerError, PeerEvent, PeerId, PeerStatus } from '../../../shared/model.ts';
+import type { PeerError, PeerId, PeerStatus } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -3,8 +3,7 @@ import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
 import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
-import type { Conversation } from './conversation.ts';
-import type { PeerHandle } from './peer-handle.ts';
+import type { OpenGroup } from './open/open-group.ts';
 import type { GroupSettings, LastKnownMember } from './settings-schema.ts';
 
 /** Counts of one group's unreplicated messages and files. */
@@ -36,16 +35,18 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
 }
 
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are not posted yet. */
-export function unreplicatedMessagesOf(group: {
-  readonly peerIfOpen: PeerHandle | null;
-  readonly conversation: Conversation | null;
+export function unreplicatedMessagesOf({
+  open,
+  settings,
+}: {
+  readonly open: Pick<OpenGroup, 'conversation' | 'peer'> | null;
   readonly settings: GroupSettings | null;
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
-  const status = group.peerIfOpen?.status();
-  if (status === undefined || group.conversation === null) return { messages: 0 };
+  if (open === null) return { messages: 0 };
+  const status = open.peer.status();
   if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
-  const { allTopics, pending } = group.conversation;
-  const people = Object.values(group.settings?.people ?? {});
+  const { allTopics, pending } = open.conversation;
+  const people = Object.values(settings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
 }
 

@@ -5,7 +5,6 @@
 import { runtime } from '#platform/runtime';
 import type { Features } from '../../../shared/features.ts';
 import {
-  type FileState,
   NAME_BYTES_MAX,
   type PeerError,
   type PeerStatus,
@@ -23,7 +22,6 @@ import {
 } from '../../../shared/protocol/config.ts';
 import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
@@ -122,10 +120,6 @@ export interface PeerOptions {
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
   readonly webRtc?: WebRtcOptions | null;
   readonly log: Logger;
-  /** Receives committed entries in order and without gaps. */
-  readonly onFinal?: (entries: readonly Entry[]) => void;
-  /** Called when the members that hold a file change. Changes of the local copy are events. */
-  readonly onHolders?: (file: FileState) => void;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
   /** Typing indicators and read receipts. A headless peer has none. */

@@ -5,7 +5,8 @@
 import { t } from '../../../../shared/i18n/texts.ts';
 import { inviteInPairingLink, linksDevice } from '../../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../../shared/ipc/devices.ts';
-import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerKey } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { Alarm, wallNow } from '../../clock.ts';
 import {

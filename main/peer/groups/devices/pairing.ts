@@ -3,7 +3,8 @@
  * the group list. It works over every route that a group can use. Its invite gives access to nothing else, so the pairing link alone
  * reveals nothing.
  */
-import type { PeerError, PeerEvent, PeerKey } from '../../../../shared/model.ts';
+import type { PeerError, PeerKey } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';

@@ -15,15 +15,15 @@ type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
   KeyVerificationDeps;
 
 export class OpenGroup {
+  readonly peer: PeerHandle;
   readonly conversation: Conversation;
   readonly files: GroupFiles;
   readonly invites: GroupInvites;
   readonly queries: ConversationQueries;
   readonly verification: KeyVerification;
-  readonly #peer: PeerHandle;
 
   constructor(options: OpenGroupDeps) {
-    this.#peer = options.peer;
+    this.peer = options.peer;
     this.conversation = options.conversation;
     this.files = new GroupFiles(options.peer);
     this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
@@ -35,6 +35,6 @@ export class OpenGroup {
   async run<Value>(
     command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return localised(await command(await this.#peer.whenRunning()));
+    return localised(await command(await this.peer.whenRunning()));
   }
 }

@@ -11,8 +11,8 @@ import type {
   GroupRef,
   PeerProfile,
 } from '../../../../shared/ipc/contract.ts';
-import type { FileState, PeerError, PeerEvent, PeerId, Seq } from '../../../../shared/model.ts';
-import type { Entry } from '../../../../shared/protocol/types.ts';
+import type { PeerError, PeerId, Seq } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
@@ -72,13 +72,7 @@ export interface GroupOpenerListener {
   /** The peer was opened on a fork that branches off after this sequence number. */
   readonly onForked: (after: Seq) => void;
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
-  readonly onOpened: (
-    attempt: Readonly<OpeningAttempt>,
-    peer: PeerHandle,
-    hasWaited: boolean,
-  ) => void;
-  /** Called for cancelled attempts too. */
-  readonly onFinal: (attempt: Readonly<OpeningAttempt>, entries: readonly Entry[]) => void;
+  readonly onOpened: (peer: PeerHandle, hasWaited: boolean) => void;
   readonly onEvent: (event: ContentEvent) => void;
   /** A non-fatal error, worded for the user. */
   readonly onWarning: (warning: PeerError) => void;
@@ -241,9 +235,6 @@ export class GroupOpener {
     const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
     const { earlyMessages, store, log, openPeerHandle, presence } = this.#deps;
     const data = store.folderOf(this.#ref);
-    const onHolders = (file: FileState): void =>
-      this.#onPeerEvent(attempt, { kind: 'file', ...file });
-    const onFinal = (entries: readonly Entry[]): void => this.#listener.onFinal(attempt, entries);
     const opened = await openPeerHandle(
       {
         data,
@@ -255,8 +246,6 @@ export class GroupOpener {
         seeds,
         ...(attempt.params.isDevice === true && { invite: null, deviceLink: inviteLink }),
         log,
-        onFinal,
-        onHolders,
         presence,
         staysReadable: true,
         ...(inviteLink !== null && attempt.params.isDevice !== true && { early: earlyMessages }),
@@ -443,7 +432,7 @@ export class GroupOpener {
     attempt.isShown = true;
     const { person } = peer.status();
     this.#setPhase({ kind: 'open', self, key, ...(person && { person }), group: origin });
-    this.#listener.onOpened(attempt, peer, hasWaited);
+    this.#listener.onOpened(peer, hasWaited);
   }
 
   #becomeEnded(): void {

@@ -1,13 +1,8 @@
 /** Fake peers for tests of the app. They open no socket and no file, and emit only what the test scripts. */
 import { mkdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import type {
-  FatalCode,
-  PeerError,
-  PeerEvent,
-  PeerStatus,
-  SendOutcome,
-} from '../../../../shared/model.ts';
+import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import type { Presence } from '../../../../shared/protocol/presence.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
@@ -70,7 +65,7 @@ export class FakePeer {
   /** Finalises these entries at the newest peer, or at the one in this folder. */
   finalise(entries: readonly Entry[], folder = basename(this.options?.data ?? '')): void {
     this.stored.push(...entries);
-    this.opened.findLast(({ data }) => basename(data) === folder)?.onFinal?.(entries);
+    this.tell({ kind: 'final', entries }, folder);
   }
 
   fail(code: FatalCode): void {

@@ -17,11 +17,12 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
   const isNewest = ({ message }) => message?.id === newest;
   const seen = { finals: 0, status: null };
   let ben = null;
-  const onFinal = (entries) => {
+  const onEvent = ({ entries, kind }) => {
+    if (kind !== 'final') return;
     if (ben?.events.some(isNewest) !== true) seen.finals += entries.length;
     else seen.status ??= ben.peer.status();
   };
-  ben = await startPeer(2, { invite: await linkOf(ada), onFinal });
+  ben = await startPeer(2, { invite: await linkOf(ada), onEvent });
   await until(() => expect(ben.peer.status().commit).toBeGreaterThan(LAG_THRESHOLD + 400));
   expect(seen.finals).toBeLessThan(LAG_THRESHOLD / 2);
   const detached = ben.events

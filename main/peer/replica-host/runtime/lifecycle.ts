@@ -2,7 +2,8 @@
  * The lifecycle state of a peer and its event stream to the host. Any component may read the state, emit an event or report
  * a fatal error here. shutdown.ts does the teardown that follows.
  */
-import type { PeerError, PeerEvent } from '../../../../shared/model.ts';
+import type { PeerError } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
 import { Timeouts } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';

@@ -6,7 +6,8 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageId, PeerError, PeerEvent, SendOutcome } from '../../../../shared/model.ts';
+import type { MessageId, PeerError, SendOutcome } from '../../../../shared/model.ts';
+import type { PeerEvent } from '../../peer-event.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import type { InviteStore } from '../../keys/invite-store.ts';
 import { createLogger } from '../../../platform/logger.ts';
@@ -19,6 +20,8 @@ export const NO_INVITES: InviteStore = {
   put: () => Promise.resolve(ok(null)),
   newest: () => Promise.resolve([]),
 };
+
+type TestPeerOptions = Partial<PeerOptions> & { readonly onEvent?: (event: PeerEvent) => void };
 
 export interface TestPeer {
   readonly peer: Peer;
@@ -50,7 +53,7 @@ export function valueOf<T>(result: Result<T, Pick<PeerError, 'message'>>): T {
 /** Resolves once the peer listens; it may never get into a group. */
 export async function openTestPeer(
   id: number,
-  given: Partial<PeerOptions> = {},
+  { onEvent, ...given }: TestPeerOptions = {},
 ): Promise<TestPeer> {
   const data = given.data ?? temporaryFolder();
   const events: PeerEvent[] = [];
@@ -67,13 +70,17 @@ export async function openTestPeer(
     log: SILENT,
     ...given,
   };
-  const peer = valueOf(await openPeer(options, (event) => void events.push(event)));
+  const listener = (event: PeerEvent): void => {
+    events.push(event);
+    onEvent?.(event);
+  };
+  const peer = valueOf(await openPeer(options, listener));
   onTestFinished(() => peer.close());
   return { peer, data, events };
 }
 
 /** Resolves once the peer knows its group. */
-export async function startPeer(id: number, given: Partial<PeerOptions> = {}): Promise<TestPeer> {
+export async function startPeer(id: number, given: TestPeerOptions = {}): Promise<TestPeer> {
   const opened = await openTestPeer(id, given);
   await until(() => expect(opened.events.map(({ kind }) => kind)).toContain('ready'));
   return opened;

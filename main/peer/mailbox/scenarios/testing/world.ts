@@ -1,7 +1,7 @@
 /** Real peers in the test's process that come and go, and the test relays through which they write to each other. */
 import { expect, onTestFinished, vi } from 'vitest';
 import { must } from '../../../../../shared/assert.ts';
-import type { PeerEvent } from '../../../../../shared/model.ts';
+import type { PeerEvent } from '../../../peer-event.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
 import { MAILBOX_KEY } from '../../../../../shared/record/record-types.ts';
 import {

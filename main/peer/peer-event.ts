@@ -1,0 +1,54 @@
+/** The events that a peer emits to its host (app or CLI), in order. */
+import type { MailDelivery } from '../../shared/mailbox/status.ts';
+import type {
+  FileState,
+  PeerError,
+  PeerId,
+  PeerKey,
+  PeerStatus,
+  PendingMessage,
+  PersonKey,
+  Seq,
+} from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+
+export type PeerEvent =
+  | {
+      readonly kind: 'ready';
+      readonly id: PeerId;
+      readonly key: PeerKey;
+      /** The user, if this peer is a linked device. */
+      readonly person?: PersonKey;
+      readonly host: string;
+      readonly port: number;
+      /** The group's origin (its id before any fork), hex. */
+      readonly group: string;
+      readonly commit: Seq;
+    }
+  /** An own message is durably stored and will become final. */
+  | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly correlationId: unknown }
+  /** A pending message of any author has got a provisional position, has come by mail without one, or is detached. */
+  | { readonly kind: 'pending'; readonly message: PendingMessage }
+  /** Committed entries, in order and without gaps. */
+  | { readonly kind: 'final'; readonly entries: readonly Entry[] }
+  | { readonly kind: 'status'; readonly status: PeerStatus }
+  /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */
+  | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
+  | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
+  /** The group has forked without this peer, which may follow the fork. */
+  | {
+      readonly kind: 'fork-offered';
+      /** The member who created the fork. */
+      readonly by: PersonKey;
+      /** This peer follows the fork without asking the user, because it was connected to that member (fork-policy.ts). */
+      readonly followsAutomatically: boolean;
+      /** The roots from which the fork's group id derives; pass them as `fork` when reopening. */
+      readonly roots: Uint8Array;
+    }
+  /** A file's download has progressed, or the file is gone. Throttled to four events per second. */
+  | ({ readonly kind: 'file' } & FileState)
+  /** Only the members that hold a file have changed. */
+  | ({ readonly kind: 'file-holders' } & FileState)
+  | { readonly kind: 'error'; readonly error: PeerError; readonly correlationId?: unknown }
+  /** The peer has stopped, after a graceful leave or a fatal error. */
+  | { readonly kind: 'closed' };
