@@ -7,7 +7,7 @@ import { isAdmittedMember, type MemberDevice } from './model.ts';
 /** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** Bit numbers, 0 to 29, by feature name. */
+/** Bit numbers, 0 to 29, by feature name. Bits 13 and 15 are free: no version has used them. */
 export const FEATURE = {
   /** Accepts a REFUSE of up to `CREDENTIALS_BYTES_MAX` before the other side is authenticated. */
   longRefusals: 0,

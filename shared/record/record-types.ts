@@ -134,6 +134,7 @@ export const DEVICE_ADMISSION = define(87, 'custom', ['catch-up', 'welcome']);
 export const RETIREMENT = define(88, 'custom', ['wall-time', 'catch-up', 'welcome']);
 /** Deletes a record that another device of the author's person has written (device-deletion.ts). */
 export const DEVICE_DELETION = define(89, 'member');
+// Types 90 and 91 are free: no version has used them.
 /** The founder makes the group a direct chat: two people, and no admin (direct.ts). */
 export const DIRECT = define(92, 'custom');
 /** In a direct chat, proves who one of its two persons is in another group. */

@@ -2,7 +2,6 @@
  * Applies edits, reactions, link previews, list steps, moves, hidings and deletions to messages. Pending and final
  * changes both go through here, so they look the same. Pure.
  */
-import { assertNever } from '../assert.ts';
 import type { MessageId, PendingMessage, PersonKey, TopicId } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
 import type { Payload } from '../record/payload.ts';
@@ -219,32 +218,10 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         changes.set(payload.message, ofMessage);
         break;
       }
-      // The group's state already reflects these records while they are pending. Those that have a row get it once they
-      // are final.
-      case 'group-info':
-      case 'member-picture':
-      case 'group-name':
-      case 'member-name':
-      case 'departure':
-      case 'invite':
-      case 'revocation':
-      case 'removal':
-      case 'retirement':
-      case 'appointment':
-      case 'features':
-      case 'mailbox':
-      case 'mailbox-key':
-      case 'checkpoint':
-      case 'learner':
-      case 'file-servers':
-      case 'blob-pointer':
-      case 'browsers':
-      case 'topic-assignment':
-      case 'topic':
-      case 'opaque':
-        break;
+      // The group's state already reflects the other records while they are pending. Those that have a row get it once
+      // they are final.
       default:
-        assertNever(payload, 'record');
+        payload.kind satisfies Exclude<Payload['kind'], MessageChange['kind']>;
     }
   }
   if (joinedSinceLastRow.length > 0) pendingJoins.set(null, joinedSinceLastRow);

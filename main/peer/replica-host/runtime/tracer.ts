@@ -149,26 +149,7 @@ function labelOf(body: Uint8Array): string {
     case 'removal':
     case 'features':
       return CONTROL_RECORD_SYMBOLS[payload.kind];
-    case 'appointment':
-    case 'blob-pointer':
-    case 'browsers':
-    case 'checkpoint':
-    case 'closing':
-    case 'erased':
-    case 'file-servers':
-    case 'group-info':
-    case 'learner':
-    case 'mailbox':
-    case 'mailbox-key':
-    case 'member-picture':
-    case 'move':
-    case 'option':
-    case 'reduced-picture':
-    case 'retirement':
-    case 'topic':
-    case 'topic-assignment':
-    case 'unknown':
-    case 'opaque':
+    default:
       return '…';
   }
 }
