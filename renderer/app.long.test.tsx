@@ -444,7 +444,7 @@ describe('the conversation', () => {
     const voters = [1, 2, 3, 4, 5];
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [peer(2)] })));
     const ordered = waitingMessage('still', { id: row?.dataset['message'], provisionalSeq: 1 });
-    act(() => fake.emit('message-pending', ordered));
+    act(() => fake.emit('message-pending', [ordered]));
     expect(label()).toMatch(/, Delivered$/);
     // Once delivered, a message stays delivered when the others go offline.
     act(() => fake.emit('status-changed', status({ ...leader, voters, peers: [] })));
@@ -1168,7 +1168,7 @@ describe('searching', () => {
     fireEvent.scroll(screen.getByRole('listbox', { name: 'Found' }));
     await screen.findByText('53 found.');
     const news = waitingMessage('a pelican', { author: keyOf(2), provisionalSeq: 61 });
-    act(() => fake.emit('message-pending', news));
+    act(() => fake.emit('message-pending', [news]));
     expect(screen.getByText('54 found.')).toBeDefined();
     const row = textRow(13, { id: news.id, seq: 61, text: 'a pelican' });
     act(() => fake.emit('rows-changed', changeTo(row)));

@@ -273,7 +273,7 @@ test('the read position is reported when the user looks and sees something new',
   chat.actions.setViewingEnd(true);
   fake.emit('status-changed', status({ commit: 5 }));
   fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
-  fake.emit('message-pending', waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 }));
+  fake.emit('message-pending', [waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 })]);
   chat.actions.setViewingEnd(false);
   fake.emit('rows-changed', changeTo(textRow(7, { sentAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
@@ -286,7 +286,7 @@ test('reading a part marks the last row on screen, final or pending', async () =
   const pending = waitingMessage('hi', { author: keyOf(2), provisionalSeq: 1 });
   fake.emit('rows-changed', changeTo(textRow(6)));
   fake.emit('rows-changed', changeTo(textRow(7)));
-  fake.emit('message-pending', pending);
+  fake.emit('message-pending', [pending]);
   for (const rowIndex of [6, 8, 9]) await chat.actions.readUpTo(rowIndex);
   expect(asked(fake, 'markPartlyRead')).toEqual([
     { group: 'here', seq: 6 },

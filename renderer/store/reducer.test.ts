@@ -77,7 +77,7 @@ test('an own message is pending, then provisional, then final, and appears once'
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
   const ordered = applyEvent(accepted, {
     kind: 'message-pending',
-    payload: { ...mine, provisionalSeq: 1 },
+    payload: [{ ...mine, provisionalSeq: 1 }],
   });
   expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
@@ -136,7 +136,7 @@ describe('the unread divider', () => {
       [
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
+          payload: [waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 })],
         },
         final(3, { id: 'y' }),
       ],
@@ -148,7 +148,7 @@ describe('the unread divider', () => {
         lookAt,
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
+          payload: [waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 })],
         },
         lookAway,
         final(3, { id: 'y' }),
@@ -210,7 +210,7 @@ describe('the unread divider', () => {
       waitingMessage(id, { author: keyOf(by), id, sentAt });
     const mail = (id: string, sentAt: number, by = 2): ChatEvent => ({
       kind: 'message-pending',
-      payload: letter(id, sentAt, by),
+      payload: [letter(id, sentAt, by)],
     });
     const [here, away, back] = [
       [byMail, come(100), lookAt],
@@ -319,7 +319,7 @@ describe('the unread divider', () => {
 
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
-    const { attention } = after(opened(0, 0), { kind: 'message-pending', payload });
+    const { attention } = after(opened(0, 0), { kind: 'message-pending', payload: [payload] });
     expect(attention).toMatchObject({ dividerIndex: null, unseen: 0 });
   });
 
@@ -392,7 +392,7 @@ describe('the unread divider', () => {
         lookAt,
         {
           kind: 'message-pending',
-          payload: waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 }),
+          payload: [waitingMessage('y', { author: keyOf(2), id: 'y', provisionalSeq: 1 })],
         },
         final(10, { id: 'y' }),
       ],

@@ -177,8 +177,6 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'message-accepted':
       return applyAccepted(state, event.payload);
     case 'message-pending':
-      return applyPendingMessages(state, [event.payload]);
-    case 'messages-pending':
       return applyPendingMessages(state, event.payload);
     case 'rows-changed':
       return applyRows(state, event.payload);

@@ -577,10 +577,8 @@ interface GroupEvents {
   'phase-changed': GroupPhase;
   /** Own message stored; shown as pending at once. */
   'message-accepted': PendingMessage;
-  /** A pending message got a provisional position, came by mail, or is detached. */
-  'message-pending': PendingMessage;
-  /** Adjacent `message-pending` events of one frame. */
-  'messages-pending': readonly PendingMessage[];
+  /** Pending messages that got a provisional position, came by mail, or are detached. */
+  'message-pending': readonly PendingMessage[];
   'rows-changed': RowsChange;
   'status-changed': PeerStatus;
   'presence-changed': PresenceView;

@@ -217,8 +217,8 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (this.#session.phase.kind !== 'open' || message === null) return;
     if (this.#session.readMarkSync.isSentElsewhere(message))
       this.#session.readMarkSync.onSentElsewhere();
-    const kind = event.kind === 'accepted' ? 'message-accepted' : 'message-pending';
-    this.#deps.emit({ kind, payload: message });
+    if (event.kind === 'accepted') this.#deps.emit({ kind: 'message-accepted', payload: message });
+    else this.#deps.emit({ kind: 'message-pending', payload: [message] });
     if (event.kind === 'accepted' && message.payload.kind === 'text')
       this.#session.overview.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.

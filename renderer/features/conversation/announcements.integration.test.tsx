@@ -65,7 +65,7 @@ test('announces a message when it appears, and not again when it becomes final',
   renderApp(fake);
   await screen.findByRole('log', { name: 'Conversation' });
   const message = waitingMessage('morning', { author: keyOf(2), provisionalSeq: 1 });
-  act(() => fake.emit('message-pending', message));
+  act(() => fake.emit('message-pending', [message]));
   expect(said()).toBe('Ben Okafor: morning');
   act(() => fake.emit('rows-changed', changeTo(textRow(3, { text: 'and hello' }))));
   expect(said()).toBe('Ben Okafor: and hello');

@@ -152,7 +152,7 @@ test('a message’s popup closes when its author deletes it', async () => {
     author: keyOf(2),
     provisionalSeq: 44,
   });
-  act(() => fake.emit('message-pending', deletion));
+  act(() => fake.emit('message-pending', [deletion]));
   expect(screen.queryByRole('menu')).toBeNull();
 });
 

@@ -83,11 +83,11 @@ test('a backlog of pending messages reaches the renderer as one event, in order'
   const sent = [];
   const batcher = new EventBatcher((event) => sent.push(event));
   const messages = Array.from({ length: 10_000 }, (_, id) => ({ id }));
-  for (const payload of messages) batcher.push({ kind: 'message-pending', group: 'a', payload });
-  batcher.push({ kind: 'message-pending', group: 'b', payload: { id: 0 } });
+  for (const one of messages) batcher.push({ kind: 'message-pending', group: 'a', payload: [one] });
+  batcher.push({ kind: 'message-pending', group: 'b', payload: [{ id: 0 }] });
   batcher.flush();
   expect(sent).toEqual([
-    { kind: 'messages-pending', group: 'a', payload: messages },
-    { kind: 'message-pending', group: 'b', payload: { id: 0 } },
+    { kind: 'message-pending', group: 'a', payload: messages },
+    { kind: 'message-pending', group: 'b', payload: [{ id: 0 }] },
   ]);
 });

@@ -58,10 +58,10 @@ function* mergePendingEvents(events: readonly RendererEvent[]): Generator<Render
       yield event;
       continue;
     }
-    const [{ group, payload }, next] = [event, events[at + 1]];
-    run.push(payload);
-    if (next?.kind === 'message-pending' && next.group === group) continue;
-    yield run.length === 1 ? event : { kind: 'messages-pending', group, payload: run };
+    run.push(...event.payload);
+    const next = events[at + 1];
+    if (next?.kind === 'message-pending' && next.group === event.group) continue;
+    yield { ...event, payload: run };
     run = [];
   }
 }
