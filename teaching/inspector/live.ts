@@ -13,7 +13,7 @@ export interface InspectorState {
   /** Time of the first event that is shown. */
   readonly since: number;
   readonly at: number;
-  /** The playhead follows the present. */
+  /** Whether the playhead `at` advances to the newest event as events arrive. */
   readonly isFollowing: boolean;
   /** The selected frame. */
   readonly picked: number | null;

@@ -87,7 +87,10 @@ export class Conversation {
   /** Sequence numbers of messages that are final but not yet projected. */
   readonly #unprojected = new Map<MessageId, Seq>();
   #allTopics = EMPTY_CONVERSATION_VIEW;
-  /** The newest rows that were emitted. While the projection catches up, they stop short of its last row. */
+  /**
+   * The newest rows that the projection has reported, from which the rows of `#allTopics` are rebuilt. During a catch-up they don't
+   * reach the last row yet: `#allTopics` then has no rows, and these are kept until the missing ones arrive.
+   */
   #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationView | null = null;

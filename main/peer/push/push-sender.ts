@@ -30,7 +30,7 @@ import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-cl
 
 /** How often the alerts that wait are looked at. */
 const POLL_MS = 1_000;
-/** An older record comes from a catch-up, and the computer that saw it first has already sent its push notification. */
+/** The maximum age of a record that triggers a push. An older one arrives by catch-up, so another peer has already pushed it. */
 const FRESH_MS = 10 * 60_000;
 /** Time for the join request of a direct chat to be posted, and for a first answer to follow the acceptance. */
 const DIRECT_MS = 3_000;

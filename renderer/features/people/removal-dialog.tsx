@@ -13,7 +13,7 @@ import { PersonActivity } from './person-activity.tsx';
 
 export function RemovalDialog(props: {
   readonly who: PersonKey;
-  /** The member has joined again with a new device, so there is nobody to keep out. */
+  /** `who` is the old identity of a member who has rejoined with a new key. Revoking invites is then off by default. */
   readonly isReplaced: boolean;
   readonly onCancel: () => void;
   readonly onClose: () => void;

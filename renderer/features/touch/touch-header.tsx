@@ -17,7 +17,7 @@ import { TraceSubscribersButton } from '../shell/header-bar.tsx';
 import { HeaderSubtitle } from '../shell/header-subtitle.tsx';
 import type { Sidebars } from '../shell/use-sidebars.ts';
 
-/** Items of the host's own for the menu, such as a browser's “Add to Home Screen”. */
+/** Extra items for the header's menu. The web app provides its “Add to Home Screen” here. */
 export const HostMenuItems = createContext<ReactNode>(null);
 
 export function TouchHeader(props: {

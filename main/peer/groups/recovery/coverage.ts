@@ -11,7 +11,10 @@ import { wallNow } from '../../clock.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
-/** Null if a new device could get this group back. The history, and the admission, must come from another device. */
+/**
+ * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
+ * admit it and send it the history, and all other devices must support `FEATURE.devices`.
+ */
 export function obstacleToRecovery({ group, status }: OpenGroupSnapshot): UncoveredGroup | null {
   const { name } = group.card();
   const others = status.members.filter(

@@ -39,7 +39,7 @@ export class JobPool {
     return this.#failed.has(key);
   }
 
-  /** A running job has done its urgent part, and makes room for another one. */
+  /** The job keeps running, but no longer counts towards `FOREGROUND_MAX`, so another job can start. */
   moveToBackground(key: string): void {
     this.#foreground.delete(key);
   }

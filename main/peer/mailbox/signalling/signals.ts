@@ -18,7 +18,7 @@ import type { Rendezvous } from '../join-request.ts';
 const SDP_BYTES_MAX = 8 * 1024;
 
 export interface SdpOffer {
-  /** Random, so it also identifies the offer. */
+  /** The secretbox key that encrypts the answer. It is random for each offer, so it also serves as the offer's id. */
   readonly replyKey: Uint8Array;
   readonly sentAt: number;
   readonly attempt: number;
