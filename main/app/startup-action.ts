@@ -14,6 +14,7 @@ import type { SettingsStore } from '../peer/groups/settings-store.ts';
 import type { GroupManager } from '../peer/groups/group-manager.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';
+import { joinRouteOf } from '../peer/groups/opening/join-route.ts';
 import type { Prefill } from '../peer/groups/opening/onboarding-defaults.ts';
 
 /** Form values from the command line. */
@@ -87,9 +88,6 @@ async function enter(
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup)
     return windowSession.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
-  return windowSession.startScreen.join(proposed, {
-    seeds: line.seeds,
-    invite: line.invite,
-    code: null,
-  });
+  const route = joinRouteOf({ seeds: line.seeds, invite: line.invite });
+  return windowSession.startScreen.join(proposed, route);
 }

@@ -17,7 +17,7 @@ import { isMutedForNow } from '../../../shared/mute.ts';
 import { personsOf, selfOf } from '../../../shared/persons.ts';
 import type { MessageSummary } from './reading/incoming-messages.ts';
 import type { Conversation } from './conversation.ts';
-import { inviteGroupId, inviteGroupName } from './opening/opening.ts';
+import type { JoinRoute } from './opening/join-route.ts';
 import type { GroupSettings } from './settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
@@ -32,8 +32,8 @@ export interface CardSource {
   readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
-  /** The invite link being joined with; empty without one. */
-  readonly invite: string;
+  /** Of the current attempt to open the group; null without one. */
+  readonly route: JoinRoute | null;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;
   /** False if this app stays out of every mailbox. */
@@ -44,18 +44,19 @@ export interface CardSource {
 
 /** The card without its draft state, which belongs to a window. */
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
-  const { conversation, error, invite, phase, stored, ref, status } = source;
+  const { conversation, error, phase, stored, ref, route, status } = source;
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
     stored?.title ??
-    inviteGroupName(invite);
+    route?.link?.name ??
+    '';
   const diverged = status?.diverged === true || stored?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
   const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
     ref,
-    group: stored?.group ?? inviteGroupId(invite) ?? '',
+    group: stored?.group ?? route?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),

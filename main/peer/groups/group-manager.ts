@@ -11,12 +11,8 @@ import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './group-session.ts';
-import {
-  inviteGroupId,
-  type OpenParams,
-  reopenParams,
-  resumeJoinParams,
-} from './opening/opening.ts';
+import { joinRouteOf } from './opening/join-route.ts';
+import { type OpenParams, reopenParams, resumeJoinParams } from './opening/opening.ts';
 import { compareInList } from './overview/overview-state.ts';
 import type { GroupSettings, StoredJoin } from './settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
@@ -178,7 +174,7 @@ export class GroupManager {
 
   /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
   findByInvite(invite: string): GroupSession | null {
-    const id = inviteGroupId(invite);
+    const id = joinRouteOf({ invite }).groupId;
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupSettings): boolean =>

@@ -218,7 +218,7 @@ export class GroupSession implements GroupHandlers {
       colours: this.directChat.colours,
       status: this.lastStatus,
       conversation: this.conversation,
-      invite: this.opener.attempt?.params.inviteLink ?? '',
+      route: this.opener.attempt?.params.route ?? null,
       error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#deps.relaySupply ?? null) !== null,

@@ -155,7 +155,7 @@ export const joinSchema = v.object({
   /** `[ID:]HOST:PORT` of members. */
   seeds: v.array(v.string()),
   invite: v.nullable(v.string()),
-  /** See `JoinRoute.isDevice`. */
+  /** `invite` is a device link: see `JoinRoute`. */
   isDevice: v.optional(v.boolean()),
   /** A join code; null without one. */
   code: v.nullable(v.string()),

@@ -2,7 +2,8 @@
 import type { MemberDevice, PersonKey } from '../../../../shared/model.ts';
 import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../keys/invite.ts';
-import { inviteGroupId, joinParams } from '../opening/opening.ts';
+import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
+import { joinParams } from '../opening/opening.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
@@ -70,8 +71,8 @@ async function advance(
     .filter(
       ({ group, ref }) => group === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
-  const id = inviteGroupId(offer.invite);
-  const isJoining = store.joins().some(({ invite }) => inviteGroupId(invite) === id);
+  const id = joinRouteOf({ invite: offer.invite }).groupId;
+  const isJoining = store.joins().some((each) => joinRouteOf(each).groupId === id);
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > here.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -92,9 +93,9 @@ async function join(
   const { deviceStore, host, manager, onJoining, store } = deps;
   const ref = store.newRef();
   const requested = { id: null, name, host, port: 0 };
-  const route = { seeds: [], invite, code: null, isDevice: true };
+  const route = joinRouteOf({ invite, isDevice: true });
   const opening = joinParams(requested, route);
-  store.rememberJoin({ ref, ...requested, ...route, pickedId: opening.profile.id });
+  store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
   deviceStore.group(ref).offeredBy = offeredBy;
   spend(deps, link);
   deviceStore.save();

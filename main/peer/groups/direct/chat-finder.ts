@@ -7,7 +7,7 @@ import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import { inviteGroupId } from '../opening/opening.ts';
+import { joinRouteOf } from '../opening/join-route.ts';
 import {
   allOpenSnapshots,
   rankedForDelivery,
@@ -130,7 +130,7 @@ export class ChatFinder {
     const { manager, settings } = this.#deps;
     const stored =
       settings.groups().find(({ group }) => group === id) ??
-      settings.joins().find(({ invite }) => inviteGroupId(invite ?? '') === id);
+      settings.joins().find((join) => joinRouteOf(join).groupId === id);
     return stored === undefined ? null : manager.get(stored.ref);
   }
 

@@ -10,6 +10,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { bytesOfHex } from '../../bytes.ts';
 import { formatInvite, parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
+import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { joinParams, startParams } from '../opening/opening.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
@@ -79,12 +80,13 @@ export async function joinChat(
   const name = nameOf(person, via.status);
   const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
   const [ref, requested] = [settings.newRef(), identityIn(via, settings)];
-  const route = { seeds: [], invite, code: null };
+  const route = joinRouteOf({ invite });
   const opening = joinParams(requested, route);
   const entered = await manager.enter(ref, opening, true);
   if (!entered.ok) return notReady(entered.error.message);
   if (settings.group(ref) === null) {
-    settings.rememberJoin({ ref, ...requested, ...route, pickedId: opening.profile.id });
+    const pickedId = opening.profile.id;
+    settings.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId });
   }
   if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
   return ok(ref);

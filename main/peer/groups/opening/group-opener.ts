@@ -23,15 +23,7 @@ import { withTimeout } from '../../with-timeout.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
-import {
-  inviteGroupId,
-  inviteGroupName,
-  inviteHasRelays,
-  type OpenParams,
-  prefillOf,
-  type ReopenOverrides,
-  reopenParams,
-} from './opening.ts';
+import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -39,6 +31,7 @@ import type { OpenGroup } from '../open/open-group.ts';
 import { warningText } from '../error-text.ts';
 import { formErrorFor } from './form-errors.ts';
 import { JoinProgress } from './join-progress.ts';
+import { joinRouteOf, peerOptionsOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 export interface GroupOpenerDeps {
@@ -170,7 +163,8 @@ export class GroupOpener {
     };
     this.#attempt = attempt;
     this.#failure = null;
-    this.#deps.earlyMessages.storeUnder(inviteGroupId(this.prefill?.invite ?? null) ?? this.#ref);
+    const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
+    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#ref);
     // A group stays on screen while it is reopened.
     if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt);
@@ -232,7 +226,7 @@ export class GroupOpener {
   }
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
-    const { anywhere, fork, groupName, profile, inviteLink, code, seeds } = attempt.params;
+    const { anywhere, fork, groupName, profile, route } = attempt.params;
     const { earlyMessages, store, log, openPeerHandle, presence } = this.#deps;
     const data = store.folderOf(this.#ref);
     const opened = await openPeerHandle(
@@ -241,14 +235,11 @@ export class GroupOpener {
         ...profile,
         anywhere,
         groupName,
-        invite: inviteLink,
-        code,
-        seeds,
-        ...(attempt.params.isDevice === true && { invite: null, deviceLink: inviteLink }),
+        ...peerOptionsOf(route),
         log,
         presence,
         staysReadable: true,
-        ...(inviteLink !== null && attempt.params.isDevice !== true && { early: earlyMessages }),
+        ...(route.kind === 'invite' && { early: earlyMessages }),
         ...(fork && { fork }),
         ...(attempt.params.isDirect === true && { isDirect: true }),
       },
@@ -274,7 +265,7 @@ export class GroupOpener {
   /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
   #awaitsWelcome(): boolean {
     const joins = this.#deps.store.joins();
-    return joins.some(({ invite, ref }) => ref === this.#ref && inviteHasRelays(invite));
+    return joins.some((join) => join.ref === this.#ref && joinRouteOf(join).link?.relays);
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
@@ -363,8 +354,8 @@ export class GroupOpener {
     const isPortInUse = error.code === 'PORT_IN_USE';
     const freePort = isPortInUse ? await network.nextFreePort(host, port + 1) : null;
     const context = {
-      byInvite: params.inviteLink !== null,
-      withCode: params.code !== null,
+      byInvite: params.route.kind !== 'address',
+      withCode: params.route.code !== null,
       known: isStored,
     };
     const formError = formErrorFor(error, params.profile, context, freePort);
@@ -373,7 +364,7 @@ export class GroupOpener {
       this.#failure = {
         error: formError,
         prefill: prefillOf(params),
-        deviceLink: params.isDevice === true ? params.inviteLink : null,
+        deviceLink: params.route.kind === 'device' ? params.route.text : null,
       };
       this.#deps.onOpenFailed();
     }
@@ -416,7 +407,7 @@ export class GroupOpener {
       // The user may have muted or pinned the group while it was opening.
       ...(this.#deps.store.group(this.#ref) ?? {
         ...NEW_GROUP_SETTINGS,
-        title: inviteGroupName(attempt.params.inviteLink),
+        title: attempt.params.route.link?.name ?? '',
         openedAt,
         activeAt: openedAt,
         joinedAt: openedAt,
@@ -427,7 +418,7 @@ export class GroupOpener {
     });
     this.#deps.log.info('group-open', { group: origin, id, port });
     const hasWaited =
-      stored === null && this.#phase.kind === 'joining' && attempt.params.isDevice !== true;
+      stored === null && this.#phase.kind === 'joining' && attempt.params.route.kind !== 'device';
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();

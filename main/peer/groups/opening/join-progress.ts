@@ -6,7 +6,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { hasDhtAddress } from '../../addresses.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
-import { inviteSeeds, inviteSummary, type OpenParams } from './opening.ts';
+import { inviteSummary, type OpenParams } from './opening.ts';
 
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
@@ -31,8 +31,8 @@ export class JoinProgress {
   }
 
   get phase(): JoiningPhase {
-    const { inviteLink, target } = this.#params;
-    const invited = inviteLink !== null && { invited: inviteSummary(inviteLink) };
+    const { route, target } = this.#params;
+    const invited = route.kind !== 'address' && { invited: inviteSummary(route) };
     return {
       kind: 'joining',
       target,
@@ -67,11 +67,8 @@ export class JoinProgress {
 
   #applyUnreachable(error: PeerError): boolean {
     // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
-    if (
-      leadsToWrongHost(error.joinFailure) &&
-      inviteSeeds(this.#params.inviteLink).some(hasDhtAddress)
-    )
-      return false;
+    const seeds = this.#params.route.link?.seeds ?? [];
+    if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
     const { joinFailure } = likeliest;

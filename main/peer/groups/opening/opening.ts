@@ -11,18 +11,16 @@ import type {
 import { t } from '../../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../../addresses.ts';
-import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../keys/invite.ts';
 import type { ForkRequest } from '../../replica-host/membership/fork.ts';
-import { hexOf } from '../../bytes.ts';
 import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../replica-host/membership/ids.ts';
-import type { JoinRoute } from './join-route.ts';
+import { type JoinRoute, joinRouteOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 
 /** How a group is to be opened. */
-export interface OpenParams extends Omit<JoinRoute, 'invite'> {
-  /** The invite link to join with, or a device link if `isDevice`; null without one. */
-  readonly inviteLink: string | null;
+export interface OpenParams {
+  /** Of kind `address` when founding or reopening. */
+  readonly route: JoinRoute;
   readonly profile: Omit<PeerProfile, 'name'> & {
     /** Null keeps the name that the group has for this user. */
     readonly name: string | null;
@@ -51,12 +49,10 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
   readonly fork?: ForkRequest;
 }
 
-const alone = { seeds: [], inviteLink: null, code: null, groupName: null } as const;
-
 /** Founds a new group. */
 export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
-    ...alone,
+    route: joinRouteOf({}),
     anywhere: null,
     profile: { ...requested, id: requested.id ?? FOUNDER_ID },
     hasChosenId: requested.id !== null,
@@ -66,11 +62,10 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
 }
 
 /** Joins an existing group. */
-export function joinParams(requested: NewIdentity, { invite, ...route }: JoinRoute): OpenParams {
-  const seeds = [...route.seeds, ...inviteSeeds(invite)];
+export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams {
+  const seeds = [...route.seeds, ...(route.link?.seeds ?? [])];
   return {
-    ...route,
-    inviteLink: invite,
+    route,
     groupName: null,
     anywhere: null,
     profile: { ...requested, id: requested.id ?? randomJoinerId() },
@@ -84,11 +79,8 @@ export function joinParams(requested: NewIdentity, { invite, ...route }: JoinRou
  * Resumes a join that was unfinished when the app quit. Port 0 means the stored port, or a free one if that is in use.
  */
 export function resumeJoinParams(join: StoredJoin): OpenParams {
-  const { code, host, id, invite, isDevice, name, pickedId = null, seeds } = join;
-  const params = joinParams(
-    { id: id ?? pickedId, name, host, port: 0 },
-    { seeds, invite, code, isDevice },
-  );
+  const { host, id, name, pickedId = null } = join;
+  const params = joinParams({ id: id ?? pickedId, name, host, port: 0 }, joinRouteOf(join));
   return { ...params, hasChosenId: id !== null };
 }
 
@@ -102,9 +94,9 @@ export function reopenParams(
   // dials them.
   const profile = { id, name: null, host, port: 0, ...asked };
   return {
-    ...alone,
+    route: joinRouteOf({ seeds }),
+    groupName: null,
     anywhere: anywhere ?? null,
-    seeds,
     profile,
     hasChosenId: false,
     target: t.joining.yourGroup,
@@ -113,7 +105,7 @@ export function reopenParams(
 }
 
 /** The values that the user entered, to prefill the form again. */
-export function prefillOf({ hasChosenId, profile, inviteLink, isDevice }: OpenParams): Prefill {
+export function prefillOf({ hasChosenId, profile, route }: OpenParams): Prefill {
   const { host, id, name, port } = profile;
   const requested = {
     id: hasChosenId ? id : null,
@@ -121,53 +113,18 @@ export function prefillOf({ hasChosenId, profile, inviteLink, isDevice }: OpenPa
     host,
     ...(port !== 0 && { port }),
   };
-  return { ...requested, invite: isDevice === true ? '' : (inviteLink ?? '') };
-}
-
-/** Parses an invite link or a device link; null if it is malformed. */
-function parseLink(text: string | null): ParsedInviteLink | null {
-  const invite = parseInvite(text ?? '');
-  const link = invite.ok ? invite : parseDeviceLink(text ?? '');
-  return link.ok ? link.value : null;
-}
-
-/** An invite's seed addresses. A malformed invite has none; the peer reports the error later. */
-export function inviteSeeds(invite: string | null): readonly string[] {
-  return parseLink(invite)?.seeds ?? [];
-}
-
-/** Whether an invite names mailbox relays. */
-export function inviteHasRelays(invite: string | null): boolean {
-  return parseLink(invite)?.relays !== undefined;
-}
-
-/** The group name in an invite; empty if it has none or is malformed. */
-export function inviteGroupName(invite: string | null): string {
-  return parseLink(invite)?.name ?? '';
+  return { ...requested, invite: route.kind === 'invite' ? route.text : '' };
 }
 
 /** An invite's inviter, group name and expiry; empty values if it is malformed. */
-export function inviteSummary(invite: string): NonNullable<JoiningPhase['invited']> {
-  const parsed = parseLink(invite);
-  if (parsed === null) return { by: '', to: '', until: 0 };
-  const { by = '', name, people, ticket } = parsed;
+export function inviteSummary({ link, text }: JoinRoute): NonNullable<JoiningPhase['invited']> {
+  if (link === null) return { by: '', to: '', until: 0 };
+  const { by = '', name, people, ticket } = link;
   // The maker of a device link is the user.
   return {
-    by: hasDeviceInvite(invite) ? '' : by,
+    by: hasDeviceInvite(text) ? '' : by,
     to: name,
     ...(people && { people }),
     until: ticket.invite.until,
   };
-}
-
-/** The group id in an invite, hex; null if the invite is malformed. */
-export function inviteGroupId(invite: string | null): string | null {
-  const parsed = parseLink(invite);
-  return parsed && hexOf(parsed.group);
-}
-
-/** Whether two links are for the same invite, whatever addresses they name. */
-export function isSameInvite(a: string | null, b: string | null): boolean {
-  const [first, second] = [parseInvite(a ?? ''), parseInvite(b ?? '')];
-  return first.ok && second.ok && first.value.ticket.invite.key === second.value.ticket.invite.key;
 }

@@ -17,17 +17,9 @@ import { hexOf } from '../../bytes.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../group-session.ts';
-import type { JoinRoute } from '../opening/join-route.ts';
+import { type JoinRoute, joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
-import {
-  inviteGroupId,
-  inviteHasRelays,
-  inviteSeeds,
-  isSameInvite,
-  joinParams,
-  type OpenParams,
-  startParams,
-} from '../opening/opening.ts';
+import { joinParams, type OpenParams, startParams } from '../opening/opening.ts';
 import type { StoredJoin } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import type { UserState } from '../user-state.ts';
@@ -93,12 +85,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
     if (linksDevice(invite)) return err(notAnInvitation());
-    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return ok(null);
-    const route: JoinRoute = {
+    const route = joinRouteOf({
       seeds: seed === '' ? [] : [seed],
       invite: invite === '' ? null : invite,
       code: code === '' ? null : code,
-    };
+    });
+    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
     return this.#joinAndRemember(requested, route);
   }
 
@@ -107,8 +99,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * unless it goes by mail: the next command line decides.
    */
   async join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
-    if (this.#showMailJoin(route.invite)) return ok(null);
-    if (inviteHasRelays(route.invite)) return this.#joinAndRemember(requested, route);
+    if (this.#showMailJoin(route)) return ok(null);
+    if (route.link?.relays) return this.#joinAndRemember(requested, route);
     return this.#enter(joinParams(requested, route));
   }
 
@@ -169,9 +161,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       else if (this.#window.selected === null) this.showForm({});
       return;
     }
-    if ((await this.#showGroupOf(invite)) || this.#showMailJoin(invite)) return;
+    const route = joinRouteOf({ invite });
+    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = this.#joinsTo(invite);
+    const [older] = this.#joinsTo(route);
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -181,7 +174,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async joinWithName(invite: string, name: string): Promise<void> {
     if (name === '') {
-      if (!(await this.#showGroupOf(invite))) this.showForm({ name, invite });
+      if (!(await this.#showGroupOf(joinRouteOf({ invite })))) this.showForm({ name, invite });
       return;
     }
     const asked = { ...this.#view.proposed, name, seed: '', invite, code: '' };
@@ -210,11 +203,12 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     route: JoinRoute,
   ): Promise<Result<null, FormError>> {
     const { store, manager } = this.#deps;
-    const waiting = this.#joinsTo(route.invite).find(
+    const waiting = this.#joinsTo(route).find(
       ({ id, invite, isDevice }) =>
-        inviteHasRelays(invite) && isDevice !== true && (requested.id ?? id) === id,
+        joinRouteOf({ invite }).link?.relays && isDevice !== true && (requested.id ?? id) === id,
     );
-    const renewed = waiting && manager.renewJoin({ ...waiting, ...route, name: requested.name });
+    const stored = storedRouteOf(route);
+    const renewed = waiting && manager.renewJoin({ ...waiting, ...stored, name: requested.name });
     if (waiting && renewed) {
       this.#window.select(waiting.ref);
       return renewed;
@@ -222,17 +216,19 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const ref = store.newRef();
     const opening = joinParams(requested, route);
     const joined = await this.#enter(opening, ref);
-    if (joined.ok) this.#endJoins(route.invite);
+    if (joined.ok) this.#endJoins(route);
     const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    const picked = inviteHasRelays(route.invite) && { pickedId: opening.profile.id };
-    if (isJoining) store.rememberJoin({ ref, ...requested, ...route, ...picked });
+    const picked = route.link?.relays && { pickedId: opening.profile.id };
+    if (isJoining) store.rememberJoin({ ref, ...requested, ...stored, ...picked });
     return joined;
   }
 
   /** Selects the pending join whose request with this invite may already be in the mailbox: a second request would admit the user twice. */
-  #showMailJoin(invite: string | null): boolean {
-    const join = this.#deps.store.joins().find((each) => isSameInvite(each.invite, invite));
-    if (join === undefined || !inviteHasRelays(join.invite)) return false;
+  #showMailJoin({ link }: JoinRoute): boolean {
+    const joins = this.#deps.store.joins().filter(({ isDevice }) => isDevice !== true);
+    const key = link?.ticket.invite.key;
+    const join = joins.find((each) => joinRouteOf(each).link?.ticket.invite.key === key);
+    if (join === undefined || !joinRouteOf(join).link?.relays) return false;
     this.#window.select(join.ref);
     return true;
   }
@@ -261,27 +257,26 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
    * with the invite's seeds.
    */
-  async #showGroupOf(invite: string): Promise<boolean> {
-    const group = this.#deps.manager.findByInvite(invite);
+  async #showGroupOf({ link, text }: JoinRoute): Promise<boolean> {
+    const group = this.#deps.manager.findByInvite(text ?? '');
     if (group === null) return false;
     this.#window.select(group.ref);
-    if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: inviteSeeds(invite) });
+    if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: link?.seeds ?? [] });
     return true;
   }
 
   /** Cancels older joins to the same group: two joins would make the user two members. */
-  #endJoins(link: string | null): void {
+  #endJoins(route: JoinRoute): void {
     const { manager } = this.#deps;
-    for (const { ref } of this.#joinsTo(link)) {
+    for (const { ref } of this.#joinsTo(route)) {
       const group = manager.get(ref);
       if (group !== null) void manager.drop(group);
     }
   }
 
-  /** The unfinished joins to the group of this link. */
-  #joinsTo(link: string | null): readonly StoredJoin[] {
-    const id = inviteGroupId(link);
-    if (id === null) return [];
-    return this.#deps.store.joins().filter(({ invite }) => inviteGroupId(invite) === id);
+  /** The unfinished joins to the group of this route's link. */
+  #joinsTo({ groupId }: JoinRoute): readonly StoredJoin[] {
+    if (groupId === null) return [];
+    return this.#deps.store.joins().filter((join) => joinRouteOf(join).groupId === groupId);
   }
 }
