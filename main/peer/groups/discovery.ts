@@ -43,7 +43,7 @@ interface AppDiscoveryDeps {
   readonly changed: () => void;
 }
 
-interface PendingJoinRequest {
+interface PendingInviteRequest {
   readonly id: number;
   readonly group: GroupRef;
   readonly asker: InviteRequester;
@@ -55,7 +55,7 @@ export class AppDiscovery {
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  #joinRequests: readonly PendingJoinRequest[] = [];
+  #inviteRequests: readonly PendingInviteRequest[] = [];
   #ownRequest: NearbyView['asked'] = null;
   #abort = new AbortController();
   #nearby: LocalDiscovery | null = null;
@@ -118,7 +118,7 @@ export class AppDiscovery {
   }
 
   view(): NearbyView {
-    const [first] = this.#joinRequests;
+    const [first] = this.#inviteRequests;
     return {
       groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({
         id,
@@ -173,21 +173,24 @@ export class AppDiscovery {
 
   /** Accepts or refuses a pending invite request. */
   answer(id: number, isAccepted: boolean): void {
-    this.#joinRequests.find((each) => each.id === id)?.answer(isAccepted);
+    this.#inviteRequests.find((each) => each.id === id)?.answer(isAccepted);
   }
 
   async #decide(group: GroupRef, asker: InviteRequester): Promise<string | null> {
-    if (this.#joinRequests.length >= REQUESTS_MAX || !this.#requestLimit.tryTake(performance.now()))
+    if (
+      this.#inviteRequests.length >= REQUESTS_MAX ||
+      !this.#requestLimit.tryTake(performance.now())
+    )
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
     this.#deps.asked(group, sanitizeLine(asker.name));
     const isAccepted = await new Promise<boolean>((answer) => {
-      this.#joinRequests = [...this.#joinRequests, { id, group, asker, answer }];
+      this.#inviteRequests = [...this.#inviteRequests, { id, group, asker, answer }];
       void asker.gone.then(() => answer(false));
       this.#deps.changed();
     });
-    this.#joinRequests = this.#joinRequests.filter((each) => each.id !== id);
+    this.#inviteRequests = this.#inviteRequests.filter((each) => each.id !== id);
     this.#deps.changed();
     return isAccepted ? this.#deps.inviteTo(group) : null;
   }
