@@ -13,7 +13,10 @@ import {
   sealWithKey,
 } from '../../../main/peer/mailbox/envelope.ts';
 import { fragmentsOf, LetterAssembler } from '../../../main/peer/mailbox/fragments.ts';
-import { openJoinRequest, sealJoinRequest } from '../../../main/peer/mailbox/join-request.ts';
+import {
+  openJoinRequest,
+  sealJoinRequest,
+} from '../../../main/peer/mailbox/joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from '../../../main/peer/mailbox/mail-identity.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
 import {

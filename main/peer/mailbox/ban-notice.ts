@@ -12,7 +12,7 @@ import { monotonicNow, wallNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import { banTagOf } from './join-request.ts';
+import { banTagOf } from './joining/join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import type { MailStore } from './mail-store.ts';
 import type { NoticePoster } from './notice-poster.ts';

@@ -16,7 +16,7 @@ import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
-import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import { rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { finalTexts } from './scenarios/testing/world.ts';

@@ -13,7 +13,7 @@ import { Alarm, monotonicNow } from '../clock.ts';
 import { envelopeCapacity, type Sealer } from './envelope.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
 import { fragmentsOf } from './fragments.ts';
-import { welcomeTagOf } from './join-request.ts';
+import { welcomeTagOf } from './joining/join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailRoster } from './mail-roster.ts';

@@ -7,7 +7,7 @@ import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import type { ReceivedLetter } from './fragments.ts';
-import { welcomeTagOf } from './join-request.ts';
+import { welcomeTagOf } from './joining/join-request.ts';
 import type { MailRoster } from './mail-roster.ts';
 import { now } from './now.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';

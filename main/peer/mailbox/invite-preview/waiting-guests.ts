@@ -21,7 +21,7 @@ import {
   type Rendezvous,
   rendezvousOf,
   welcomeTagOf,
-} from '../join-request.ts';
+} from '../joining/join-request.ts';
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;

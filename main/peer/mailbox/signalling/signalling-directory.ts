@@ -3,7 +3,7 @@ import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
-import { type Rendezvous, rendezvousOf } from '../join-request.ts';
+import { type Rendezvous, rendezvousOf } from '../joining/join-request.ts';
 import type { MailRoster } from '../mail-roster.ts';
 import type { HostParts } from '../../replica-host/host-parts.ts';
 import { memberTagOf } from './signals.ts';

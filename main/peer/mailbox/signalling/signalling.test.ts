@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { identityFromPrivateKey } from '../../keys/identity.ts';
 import { Sealer } from '../envelope.ts';
-import { rendezvousOf } from '../join-request.ts';
+import { rendezvousOf } from '../joining/join-request.ts';
 import { mailIdentityOf } from '../mail-identity.ts';
 import type { RelayItem, RelayListener, Relays } from '../../network/nostr-relays.ts';
 import { MailSignalling } from './mail-signalling.ts';

@@ -12,7 +12,7 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../bytes.ts';
 import { hmac } from '../../keys/identity.ts';
 import { openWithKey, sealWithKey } from '../envelope.ts';
-import type { Rendezvous } from '../join-request.ts';
+import type { Rendezvous } from '../joining/join-request.ts';
 
 /** A description with a dozen candidates has 2 kB. */
 const SDP_BYTES_MAX = 8 * 1024;

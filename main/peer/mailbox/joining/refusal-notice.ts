@@ -2,16 +2,16 @@
  * Tells joining peers by mail that their invite has ended. A notice is a list of *marks*, the 32-byte ids of the refused
  * requests, padded with random bytes.
  */
-import { bytesEqual } from '../../../shared/protocol/types.ts';
-import type { Admission } from '../../../shared/record/membership.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
-import { bytesOfHex, hexOf } from '../bytes.ts';
-import { monotonicNow } from '../clock.ts';
-import { secureRandomBytes } from '../keys/identity.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
+import { bytesEqual } from '../../../../shared/protocol/types.ts';
+import type { Admission } from '../../../../shared/record/membership.ts';
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { monotonicNow } from '../../clock.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
+import type { GroupState } from '../../replica-host/membership/group-state.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
-import type { MailRoster } from './mail-roster.ts';
-import type { NoticePoster } from './notice-poster.ts';
+import type { MailRoster } from '../mail-roster.ts';
+import type { NoticePoster } from '../notice-poster.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };

@@ -1,19 +1,19 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
-import { staggerMsOf } from '../../../shared/mailbox/planner.ts';
-import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
-import type { InviteKey, PeerKey } from '../../../shared/model.ts';
-import type { Member, Message } from '../../../shared/protocol/types.ts';
-import { encodeLearner } from '../../../shared/record/learner.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { admissionTypeOf, encodeAdmission } from '../../../shared/record/membership.ts';
-import { LEARNER, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
-import { monotonicNow, wallNow } from '../clock.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Directories } from '../replica-host/directories.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
-import type { Sealer } from './envelope.ts';
+import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
+import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
+import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
+import type { Member, Message } from '../../../../shared/protocol/types.ts';
+import { encodeLearner } from '../../../../shared/record/learner.ts';
+import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
+import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
+import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
+import { monotonicNow, wallNow } from '../../clock.ts';
+import type { Outbox } from '../../replica-host/commands/outbox.ts';
+import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { Directories } from '../../replica-host/directories.ts';
+import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
+import type { OnlinePeers } from '../../replica-host/runtime/online-peers.ts';
+import type { Sealer } from '../envelope.ts';
 import {
   isAuthenticRequest,
   type JoinRequest,
@@ -21,9 +21,9 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
-import type { MailRoster } from './mail-roster.ts';
-import type { RelayItem } from '../network/nostr-relays.ts';
-import type { MailStore } from './mail-store.ts';
+import type { MailRoster } from '../mail-roster.ts';
+import type { RelayItem } from '../../network/nostr-relays.ts';
+import type { MailStore } from '../mail-store.ts';
 
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;

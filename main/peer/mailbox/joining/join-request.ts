@@ -5,41 +5,41 @@
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · push subscription · has greetings 1 · greetings ·
  *                   signed subscriptions · padding)
  */
-import { GREETINGS_BYTES_MAX } from '../../../shared/mailbox/early-message.ts';
-import type { InviteKey, PeerKey } from '../../../shared/model.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
-import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { GREETINGS_BYTES_MAX } from '../../../../shared/mailbox/early-message.ts';
+import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
+import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
+import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import {
   readSubscriptions,
   type SignedSubscription,
   subscriptionsWithin,
   writeSubscriptions,
-} from '../../../shared/push/section.ts';
+} from '../../../../shared/push/section.ts';
 import {
   decodeSubscription,
   encodeSubscription,
   type Subscription,
-} from '../../../shared/push/subscription.ts';
+} from '../../../../shared/push/subscription.ts';
 import {
   type MailKeys,
   mailKeysSignedBytes,
   readMailKeys,
   writeMailKeys,
-} from '../../../shared/record/mailbox.ts';
+} from '../../../../shared/record/mailbox.ts';
 import {
   type Admission,
   readAdmission,
   writeAdmission,
-} from '../../../shared/record/membership.ts';
-import { TEXT } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
-import { verifyAdmission } from '../../../shared/record/roster.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
-import { hmac, verifySignature } from '../keys/identity.ts';
-import { openWithKey, sealWithKey } from './envelope.ts';
+} from '../../../../shared/record/membership.ts';
+import { TEXT } from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
+import { verifyAdmission } from '../../../../shared/record/roster.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../bytes.ts';
+import { hmac, verifySignature } from '../../keys/identity.ts';
+import { openWithKey, sealWithKey } from '../envelope.ts';
 
 /** A longer subscription is left out. */
 const SUBSCRIPTION_BYTES_MAX = 2_048;
