@@ -22,13 +22,7 @@ async function subscriber(service, url, name, isOpen = true) {
   const phone = await Phone.open(launcher, 'about:blank');
   const { page } = phone.app;
   const endpoints = [];
-  await mockPushManager(page, {
-    subscribe: async (key) => {
-      const made = await service.subscribe(key);
-      endpoints.push(made.endpoint);
-      return made;
-    },
-  });
+  await mockPushManager(page, service, endpoints);
   await page.goto(url);
   await phone.accept(name);
   if (isOpen) await phone.app.untilOpen();

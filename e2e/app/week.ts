@@ -93,13 +93,7 @@ export async function openWeek(launcher: AppLauncher) {
       BrowserWindow.getAllWindows()[0].setPosition(400, 0),
     );
     const endpoints = [];
-    await mockPushManager(app.page, {
-      subscribe: async (key) => {
-        const made = await push.subscribe(key);
-        endpoints.push(made.endpoint);
-        return made;
-      },
-    });
+    await mockPushManager(app.page, push, endpoints);
     await app.page.goto(url);
     await phone.accept(name);
     const home = new URL('.', app.page.url()).href;

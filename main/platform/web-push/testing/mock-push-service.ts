@@ -39,6 +39,7 @@ export class MockPushService {
   status = 201;
   origin = '';
   readonly #subscribers = new Map<string, Subscriber>();
+  readonly #ended = new Set<string>();
 
   /** Until the test ends, it is the only push service that this process and its children may contact. */
   static async start(): Promise<MockPushService> {
@@ -72,6 +73,11 @@ export class MockPushService {
     return { endpoint, p256dh, auth };
   }
 
+  /** As `PushSubscription.unsubscribe`: later pushes get 410 Gone. */
+  unsubscribe(endpoint: string): void {
+    this.#ended.add(endpoint);
+  }
+
   /** Subscribes with a new VAPID key. */
   async newTarget(): Promise<PushTarget> {
     const { privateKey, publicKey } = await subtle.generateKey(ECDSA, true, ['sign']);
@@ -83,6 +89,7 @@ export class MockPushService {
   async #handlePush(endpoint: string, headers: IncomingHttpHeaders, body: Buffer): Promise<number> {
     const subscriber = this.#subscribers.get(endpoint);
     if (subscriber === undefined) return 404;
+    if (this.#ended.has(endpoint)) return 410;
     if (body.length > 4_096) return 413;
     if (!(await this.#isAuthorised(headers.authorization ?? '', subscriber))) return 403;
     if (headers['content-encoding'] !== 'aes128gcm' || headers['ttl'] === undefined) return 400;

@@ -1,0 +1,26 @@
+/** Whose phones a guest rings. */
+import { expect, test } from 'vitest';
+import { DAY_MS } from '../../../shared/durations.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { createJoinPushes } from './join-pushes.ts';
+
+test('members who have opened the chat come before those whose subscription ends when they first do', () => {
+  const names = ['Ben', 'Cleo', 'Dev', 'Eva'];
+  const members = names.map((name, at) => ({ id: at + 2, key: keyOf(at + 2), name }));
+  const byKey = (valueOf) => Object.fromEntries(members.map((one) => [one.key, valueOf(one)]));
+  const isNew = ({ name }) => name !== 'Eva';
+  const mail = {
+    members: byKey((one) => ({ isIn: !isNew(one), heardAt: (isNew(one) ? 9 : 2) * DAY_MS })),
+    subscriptions: byKey(() => ({})),
+  };
+  const pushes = createJoinPushes({
+    group: { self: keyOf(1), everyDeviceOf: () => [] },
+    mail,
+    status: { current: () => ({ members, groupName: '' }) },
+    subscribers: {
+      signedBy: (key) => mail.subscriptions[key] && { waiting: 'A guest', level: 'all' },
+    },
+  });
+  const [chosen] = JSON.parse(pushes.cacheKey());
+  expect(chosen.map(({ name }) => name)).toEqual(['Eva', 'Ben', 'Cleo']);
+});
