@@ -279,6 +279,16 @@ test('the read position is reported when the user looks and sees something new',
   expect(asked(fake, 'markRead')).toEqual([5, 6, 6].map((seq) => ({ group: 'here', seq })));
 });
 
+test('writing marks the unread messages as read first, so that one letter tells of both', async () => {
+  const fake = openFake(5);
+  const chat = createChatStore(fake.bridge);
+  await settle();
+  fake.emit('rows-changed', changeTo(textRow(6, { author: keyOf(2) })));
+  expect(asked(fake, 'markRead')).toEqual([]);
+  void chat.actions.sendText({ text: 'Me too', replyTo: null });
+  expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 6 }]);
+});
+
 test('reading a part marks the last row on screen, final or pending', async () => {
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);

@@ -4,6 +4,7 @@ import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { editOf, lastEditableMessage } from './conversation/references.ts';
+import { reportReadByWriting } from './read-position.ts';
 import type { ChatEvent } from './reducer.ts';
 import type { IpcRequests } from './requests.ts';
 import { topicFor } from './topics.ts';
@@ -28,7 +29,10 @@ export function createComposerActions(
   }
 
   return {
-    sendText: (args) => requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) }),
+    sendText: (args) => {
+      reportReadByWriting(requests, store.getState());
+      return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
+    },
     saveListDraft: (key, typed) => {
       const listDrafts = new Map(store.getState().listDrafts);
       if (typed === null) listDrafts.delete(key);

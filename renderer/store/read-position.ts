@@ -33,6 +33,13 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
   });
 }
 
+/** Writing in a conversation marks it as read. Call it before sending, so that the text's letter carries the read receipt. */
+export function reportReadByWriting(requests: IpcRequests, state: ChatState): void {
+  const { attention, conversation, isCached } = state;
+  if (!isCached && (attention.unseen > 0 || attention.hasMissedMessages))
+    void requests.markRead({ seq: conversation.seq, ...topicFilterOf(conversation) });
+}
+
 /**
  * Marks the rows up to `rowIndex` as read, and resolves to the number of messages that stay unread; null if that is unknown or outdated.
  * A single topic is marked only at its end, because the read marks of pending messages are per author and span all topics.
