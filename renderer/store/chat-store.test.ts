@@ -283,7 +283,7 @@ test('writing marks the unread messages as read first, so that one letter tells 
   const fake = openFake(5);
   const chat = createChatStore(fake.bridge);
   await settle();
-  fake.emit('rows-changed', changeTo(textRow(6, { author: keyOf(2) })));
+  fake.emit('rows-changed', changeTo(textRow(6, { sentAt: Date.now() })));
   expect(asked(fake, 'markRead')).toEqual([]);
   void chat.actions.sendText({ text: 'Me too', replyTo: null });
   expect(asked(fake, 'markRead')).toEqual([{ group: 'here', seq: 6 }]);

@@ -36,7 +36,8 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
 /** Writing in a conversation marks it as read. Call it before sending, so that the text's letter carries the read receipt. */
 export function reportReadByWriting(requests: IpcRequests, state: ChatState): void {
   const { attention, conversation, isCached } = state;
-  if (!isCached && (attention.unseen > 0 || attention.hasMissedMessages))
+  const isMarked = attention.isViewingEnd && !attention.hasMissedMessages;
+  if (!isCached && !isMarked)
     void requests.markRead({ seq: conversation.seq, ...topicFilterOf(conversation) });
 }
 
