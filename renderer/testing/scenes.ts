@@ -576,6 +576,18 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       snapshot: snapshot({ status: null, phase: { ...phase, invited, preview } }),
     };
   },
+  'joining-among-guests': () => {
+    const scene = sceneOf('joining-by-mail');
+    const otherGreetings = ['Cleo', 'Dev', 'Mia'].map((name, at) => ({
+      who: keyOf(60 + at),
+      name,
+      text: `Hi, ${name} here. When do we meet?`,
+      sentAt: Date.now(),
+    }));
+    const phase = { ...(scene.snapshot?.phase as JoiningPhase), otherGreetings };
+    return { ...scene, snapshot: snapshot({ status: null, phase }) };
+  },
+  'alone-written': () => talk(6, { status: status({ members: [member(1)] }) }),
   'joining-other-program': () => joining('no-peer'),
   'joining-waits-too': () => joining('joining'),
   'joining-near': () => joining('silent', { invited: { by: 'Ben', to: 'Lake weekend' } }),

@@ -44,7 +44,8 @@ export function EarlyMessages() {
   const list = useRef<HTMLDivElement>(null);
   const count = own.length + theirs.length + others.length;
   useEffect(() => {
-    list.current?.scrollIntoView({ block: 'end' });
+    // The parent's end, because an explanation may follow the messages.
+    list.current?.parentElement?.scrollIntoView({ block: 'end' });
   }, [count]);
   if (count === 0) return null;
   const self = chat?.own ?? { name, colour: preferredColourOf(name) };
