@@ -2,11 +2,14 @@
 import { UserPlus } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personsOf } from '../../../shared/persons.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { rowAt, totalRowCount } from '../../store/conversation/rows.ts';
 import { groupTitle } from '../../store/selectors.ts';
-import { useChat } from '../../store/store-context.tsx';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { Button } from '../../ui/button.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /**
  * More system rows than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
@@ -18,9 +21,7 @@ export function EmptyConversation(props: {
   readonly conversation: ConversationState;
   readonly onInvite: () => void;
 }) {
-  const hasOthers = useChat(
-    ({ status }) => status !== null && personsOf(status.members).length > 1,
-  );
+  const hasOthers = useChat(hasOtherMembers);
   const partner = useChat((state) =>
     state.status?.direct === undefined ? null : groupTitle(state),
   );
@@ -44,6 +45,29 @@ export function EmptyConversation(props: {
       </Button>
     </div>
   );
+}
+
+/** Keeps the empty state's button in sight until a second person joins: the touch header has it only in its menu. */
+export function InviteBar({ conversation }: { readonly conversation: ConversationState }) {
+  const { run } = useActions();
+  const isTouch = useIsTouch();
+  const isOffered = useChat(
+    (state) =>
+      state.status !== null && !hasOtherMembers(state) && isCommandEnabled(state, 'invite'),
+  );
+  if (!isTouch || !isOffered || isEmpty(conversation)) return null;
+  return (
+    <div className="invite-bar">
+      <Button look="soft" onClick={() => run('invite')}>
+        <UserPlus size={16} aria-hidden />
+        {t.invite.title}
+      </Button>
+    </div>
+  );
+}
+
+function hasOtherMembers({ status }: ChatState): boolean {
+  return status !== null && personsOf(status.members).length > 1;
 }
 
 function isEmpty(conversation: ConversationState): boolean {

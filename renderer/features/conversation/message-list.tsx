@@ -37,7 +37,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { MessagePopups } from '../message/message-popups.tsx';
 import { useSearchHighlights } from '../search/use-highlights.ts';
 import { useAnnouncement, useFocused, useIsTyping } from './conversation-hooks.ts';
-import { EmptyConversation } from './empty-conversation.tsx';
+import { EmptyConversation, InviteBar } from './empty-conversation.tsx';
 import { useHistoryWords } from './history-gap-line.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
@@ -117,6 +117,7 @@ function NumberedList(props: MessageListProps) {
 
   return (
     <section className="conversation" aria-label={t.conversation.area}>
+      {!isOpening && <InviteBar conversation={conversation} />}
       {/* Rows mount and unmount while scrolling, so the list is no live region; new messages are announced below. */}
       <div
         ref={list.scroller}

@@ -54,6 +54,23 @@ async function openAdvanced(): Promise<void> {
   await userEvent.click(await screen.findByText(t.touch.technical));
 }
 
+test.each([
+  { members: [member(1)], buttons: 1 },
+  { members: [member(1), member(2)], buttons: 0 },
+])('after a message, only a sole member keeps the invite button: $buttons', async (group) => {
+  const conversation = conversationOf([foundedRow(), textRow(2)]);
+  onTouchScreen(BROWSER_CAPABILITIES, {
+    snapshot: snapshot({ conversation, status: status({ members: group.members }) }),
+  });
+  await field();
+  const buttons = screen.queryAllByRole('button', { name: t.invite.title });
+  expect(buttons).toHaveLength(group.buttons);
+  for (const invite of buttons) {
+    await userEvent.click(invite);
+    await screen.findByRole('dialog', { name: t.invite.title });
+  }
+});
+
 test('the line about the mailbox says what it does for the user', async () => {
   const { author, id, rowIndex, protocol, sentAt, seq } = textRow(1);
   const row = { author, id, rowIndex, protocol, sentAt, seq, kind: 'mailbox', isOn: true } as const;
