@@ -34,6 +34,7 @@ test.runIf(hasInterface)(
     await phone.tap(page.getByRole('button', { name: t.header.invite }).first());
     await phone.app.saveScreenshots('browser-founded');
     await phone.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
+    await phone.tap(page.getByText(t.phones.showCode));
     const invitation = await scanCode(phone.app);
     expect(invitation.split('#lockstep:')[0]).toBe(`${site.url}/join/`);
     await page.keyboard.press('Escape');

@@ -156,6 +156,7 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.app.untilOpen();
   await tab.tap(page.getByRole('button', { name: t.header.invite }).first());
   await tab.tap(page.getByRole('dialog').getByRole('button', { name: t.invite.create }));
+  await tab.tap(page.getByText(t.phones.showCode));
   await scanCode(tab.app);
   await page.keyboard.press('Escape');
   await tab.say('from the tab');

@@ -54,11 +54,15 @@ function Invitations() {
     <>
       {own !== null && (
         <div className="page-invite">
-          {isMailLink(own.link) && hint}
-          <QrCode text={urlOf(own.link)} label={t.phones.code} />
-          <TermsLine invite={own} onChange={make} />
-          <p>{isLanOnlyLink(own.link) ? t.browser.invite.near : t.browser.invite.anywhere}</p>
+          {isLanOnlyLink(own.link) && <p>{t.browser.invite.near}</p>}
           <ShareButton key={own.link} link={own.link} onShare={markCopied} />
+          <TermsLine invite={own} onChange={make} />
+          {isMailLink(own.link) && hint}
+          {/* Guests on the same LAN are near enough to scan. */}
+          <details className="invites" open={isLanOnlyLink(own.link)}>
+            <summary>{t.phones.showCode}</summary>
+            <QrCode text={urlOf(own.link)} label={t.phones.code} />
+          </details>
         </div>
       )}
       <InviteOptions of={invites} reach={null} />
@@ -85,7 +89,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
   }
 
   return (
-    <div className="invite-link invite-action">
+    <div className="invite-link">
       <Button look="primary" onClick={() => void passOn()}>
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}

@@ -12,7 +12,7 @@ export const touch = {
       topic: 'Thema',
     },
     mailboxRow: {
-      on: 'Offline? Nachrichten warten verschlüsselt',
+      on: 'Verpasste Nachrichten warten verschlüsselt auf dich',
       off: 'Verpasstes kommt jetzt nur, wenn noch jemand online ist',
     },
     technical: 'Erweitert',
@@ -36,7 +36,6 @@ export const touch = {
       'Ein Admin erlaubt in dieser Gruppe keine Browser. Nimm die Lockstep-App, oder frag einen Admin.',
     invite: {
       near: 'Lass jemanden im selben WLAN den Code scannen, oder schick die Einladung.',
-      anywhere: 'Lass jemanden den Code scannen, oder schick die Einladung.',
       share: 'Einladung schicken',
       notCopied: 'Dieser Browser hat sie nicht kopiert. Lass den Code scannen.',
     },

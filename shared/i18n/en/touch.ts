@@ -6,7 +6,7 @@ export const touch = {
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
     mailboxRow: {
-      on: 'Offline? Messages wait for you, encrypted',
+      on: 'Messages you miss wait for you, encrypted',
       off: 'What you miss now arrives only when someone else is online',
     },
     technical: 'Advanced',
@@ -30,7 +30,6 @@ export const touch = {
       'An admin does not allow browsers in this group. Use the Lockstep app, or ask an admin.',
     invite: {
       near: 'Let somebody in the same Wi-Fi scan the code, or send them the invitation.',
-      anywhere: 'Let somebody scan the code, or send them the invitation.',
       share: 'Send invitation',
       notCopied: 'This browser did not copy it. Let them scan the code.',
     },
