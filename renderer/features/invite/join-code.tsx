@@ -4,12 +4,12 @@ import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatMediaDuration } from '../../text/duration.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import './join-code.css';
 
 const SECOND_MS = 1_000;
+const MINUTE_MS = 60 * SECOND_MS;
 
 export function JoinByAddress() {
   const { makeJoinCode } = useActions();
@@ -69,7 +69,7 @@ function CodeDisplay({
         </div>
       </dl>
       <p className="field-hint">
-        {t.code.terms(addressScopeOf([address]), formatMediaDuration(Math.ceil(left / SECOND_MS)))}
+        {t.code.terms(addressScopeOf([address]), Math.ceil(left / MINUTE_MS))}
       </p>
     </>
   );

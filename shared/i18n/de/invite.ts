@@ -142,8 +142,8 @@ export const invite = {
     address: 'Adresse',
     code: 'Code',
     making: 'Der Code wird erstellt …',
-    terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
-      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${time} Minuten.`,
+    terms: (reach: 'computer' | 'network' | 'everywhere', minutes: number) =>
+      `Für eine Person${{ computer: ' an diesem Computer', network: ' im selben Netz', everywhere: '' }[reach]}, noch ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'}.`,
     used: (name: string) => `${name} ist mit diesem Code beigetreten.`,
     over: 'Dieser Code ist abgelaufen.',
     another: 'Neuen Code erstellen',

@@ -102,7 +102,8 @@ export const mailbox = {
       off: (who: string) => `${who} hat den Briefkasten ausgeschaltet`,
     },
     invite: {
-      anyTime: 'Gäste können sofort schreiben und sehen den Chat, sobald ein Mitglied ihn öffnet.',
+      anyTime:
+        'Gäste können sofort schreiben, warten aber auf den Beitritt, solange kein Mitglied die App offen hat.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',

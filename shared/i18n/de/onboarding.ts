@@ -60,7 +60,7 @@ export const onboarding = {
     addressHint: 'Gib sie ganz ein, mit den Punkten und dem Doppelpunkt.',
     code: 'Code',
     codeHint:
-      'Er gilt zehn Minuten und für eine Person. War dieser Computer schon einmal in der Gruppe, dann lass ihn weg.',
+      'Er gilt zehn Minuten und für eine Person. Du brauchst keinen, wenn die Gruppe auf demselben Computer offen ist oder dieser Computer schon einmal in ihr war.',
     advanced: 'Erweitert',
     id: 'ID',
     idPicked: 'wird für dich gewählt',

@@ -148,8 +148,8 @@ export const invite = {
     address: 'Address',
     code: 'Code',
     making: 'Making a code…',
-    terms: (reach: 'computer' | 'network' | 'everywhere', time: string) =>
-      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${time} more minutes.`,
+    terms: (reach: 'computer' | 'network' | 'everywhere', minutes: number) =>
+      `For one person${{ computer: ' on this computer', network: ' in the same network', everywhere: '' }[reach]}, for ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`,
     used: (name: string) => `${name} has joined with this code.`,
     over: 'The time of this code is over.',
     another: 'Make a new code',

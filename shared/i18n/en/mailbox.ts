@@ -103,7 +103,7 @@ export const mailbox = {
       off: (who: string) => `${who} switched the mailbox off`,
     },
     invite: {
-      anyTime: 'Guests can write at once, and see the chat when a member opens it.',
+      anyTime: 'Guests can write at once, but wait to join while every member’s app is closed.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       trustWithoutPreview: 'Whoever has the link can join and read everything.',

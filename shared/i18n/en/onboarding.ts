@@ -56,7 +56,7 @@ export const onboarding = {
     addressHint: 'Type all of it, with the dots and the colon.',
     code: 'Code',
     codeHint:
-      'It works for ten minutes, and for one person. If this computer has been in the group before, leave it out.',
+      'It works for ten minutes, and for one person. You need none if the group is open on this same computer, or if this computer has been in it before.',
     advanced: 'Advanced',
     id: 'Id',
     idPicked: 'picked for you',

@@ -103,8 +103,8 @@ export const german: typeof english = {
     off: 'Benachrichtigungen sind aus.',
     turnOn: 'Benachrichtigungen einschalten',
     joining: {
-      offer: 'Erfahre, wann der Verlauf da ist',
-      on: 'Du wirst benachrichtigt, sobald der Verlauf da ist.',
+      offer: 'Erfahre, wann du dabei bist',
+      on: 'Du wirst benachrichtigt, sobald du dabei bist.',
     },
     on: 'Benachrichtigungen sind an.',
     guestsWait: {

@@ -99,8 +99,8 @@ export const english = {
     off: 'Notifications are off.',
     turnOn: 'Turn notifications on',
     joining: {
-      offer: 'Know when the conversation is here',
-      on: 'You get a notification as soon as the conversation is here.',
+      offer: 'Know when you are in',
+      on: 'You get a notification as soon as you are in.',
     },
     on: 'Notifications are on.',
     guestsWait: {
