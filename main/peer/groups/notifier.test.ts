@@ -73,7 +73,7 @@ test('an invite request notifies unless the window is focused', () => {
 test('admission notifies unless the group is on screen', () => {
   notifier.onAdmitted('lake', 'Lake weekend');
   notifier.onAdmitted('lake', '');
-  const words = 'You are in! The conversation is here.';
+  const words = 'You are in!';
   expect(story.splice(0)).toEqual([`Lake weekend | ${words}`, `Lockstep | ${words}`]);
   focused = true;
   notifier.onAdmitted('lab', 'Lab');

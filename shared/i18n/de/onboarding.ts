@@ -242,7 +242,7 @@ export const onboarding = {
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
       delete: 'Diese Nachricht löschen',
     },
-    isIn: 'Du bist dabei! Die Unterhaltung ist da.',
+    isIn: 'Du bist dabei!',
     goesOn: {
       title: 'Lockstep wartet weiter auf deine Gruppe',
       body: 'Es sagt dir, wenn du dabei bist.',

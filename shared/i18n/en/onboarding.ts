@@ -236,7 +236,7 @@ export const onboarding = {
       delete: 'Delete this message',
     },
     /** A system notification, shown below the group's name. */
-    isIn: 'You are in! The conversation is here.',
+    isIn: 'You are in!',
     /** Shown when the window is closed and the app keeps running. */
     goesOn: {
       title: 'Lockstep keeps waiting for your group',
