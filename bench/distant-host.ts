@@ -48,7 +48,7 @@ async function writeHistory(data: string, messages: number): Promise<string> {
 
 export async function openDistantHost(options: DistantHostOptions): Promise<DistantHost> {
   const { checkout, data, messages, port } = options;
-  const log = createLogger({ level: 'silent' });
+  const logger = createLogger({ level: 'silent' });
   let downloaded = 0;
   const proxy = createServer((browser) => {
     const server = connect(pagePort, '127.0.0.1');
@@ -59,7 +59,11 @@ export async function openDistantHost(options: DistantHostOptions): Promise<Dist
   await once(proxy.listen(port, '127.0.0.1'), 'listening');
   const origin = `http://localhost:${port}`;
   const pagePort = await freePort();
-  const pages = new PageHost({ folder: join(checkout, 'dist', 'web'), publicOrigin: origin, log });
+  const pages = new PageHost({
+    folder: join(checkout, 'dist', 'web'),
+    publicOrigin: origin,
+    logger,
+  });
   await pages.start({ host: '127.0.0.1', port: pagePort });
   const newestText = await writeHistory(data, messages);
   const ada = await startPeer({ id: 1, data, dial: await absentVoters(), pages: pages.attach });

@@ -90,13 +90,13 @@ async function timed(count: number, work: (i: number) => Promise<unknown>): Prom
   return `${ms(p50)} / ${ms(p99)}`;
 }
 
-const log = createLogger({ level: 'warn' });
+const logger = createLogger({ level: 'warn' });
 const begun = performance.now();
 const store = await openHistory(folder, messages);
 report(`log of ${messages} messages opened`, ms(performance.now() - begun));
 
 removeView(folder);
-const first = new ViewClient(log);
+const first = new ViewClient(logger);
 const before = performance.eventLoopUtilization();
 const memory = process.memoryUsage.rss();
 const processor = process.cpuUsage();
@@ -128,7 +128,7 @@ await building.view.close();
 await first.close();
 report('size of the view', `${(statSync(join(folder, VIEW_FILE)).size / 1e6).toFixed(0)} MB`);
 
-const views = new ViewClient(log);
+const views = new ViewClient(logger);
 const again = open(views, store);
 report('opened again: newest messages on screen', ms(await again.until(endsWithNewest)));
 const anywhere = (i: number): number => 1 + ((i * 7_919_317) % messages);

@@ -53,8 +53,8 @@ async function main(argv: readonly string[]): Promise<number> {
   if (question === 'invite') return printResult(await runInviteCommand(options.data));
   boundHeap();
   const atTerminal = !options.json && process.stdin.isTTY && process.stdout.isTTY;
-  const log = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
-  const pages = await servePages(options.pages, log);
+  const logger = createLogger({ level: options.logLevel ?? (atTerminal ? 'silent' : 'warn') });
+  const pages = await servePages(options.pages, logger);
   if (!pages.ok) return refuse(argv, pages.error);
   process.on('uncaughtException', (error) => {
     if (isHangUp(error)) {
@@ -75,23 +75,23 @@ async function main(argv: readonly string[]): Promise<number> {
     session.outputGone(isReaderGone(code)),
   );
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
-  const nearby = options.findsNearby ? openMdnsDiscovery(log) : null;
+  const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
   let commands: Server | null = null;
   const session = new HeadlessSession({
     options,
     output,
     input: terminal ?? parentInput() ?? pipeInput(),
-    log,
+    logger,
     services: {
       nearby,
-      mailbox: mailboxOptionsOf(options.relays, options.fileServers, log, options.data),
+      mailbox: mailboxOptionsOf(options.relays, options.fileServers, logger, options.data),
       // In the lab this is a utility process, which cannot fork Node.
-      webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, log),
+      webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, logger),
       pages: pages.value?.attach,
     },
     opened: (peer) => {
       commands?.close();
-      commands = serveControlSocket(options.data, controlHandlersOf(peer, pages.value), log);
+      commands = serveControlSocket(options.data, controlHandlersOf(peer, pages.value), logger);
     },
   });
   for (const [signal, number] of Object.entries(SIGNALS)) process.on(signal, () => stop(number));

@@ -112,11 +112,11 @@ const FIRST_GROUP_TIMEOUT_MS = 1_000;
 /** Polling interval of the status on screen. */
 const STATUS_POLL_MS = 1_000;
 
-let log: Logger = createLogger({ level: 'info' });
+let logger: Logger = createLogger({ level: 'info' });
 let logFile: string | null = null;
 
 exitOnUncaughtErrors(
-  () => log,
+  () => logger,
   () => logFile,
 );
 registerPageScheme();
@@ -148,9 +148,9 @@ function start(line: AppCommandLine): void {
       void exitBeforeReady(0);
       return;
     }
-    ({ log, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
+    ({ logger, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
     enableCrashDumps(dirname(logFile));
-    store = openSettingsStore(root, log);
+    store = openSettingsStore(root, logger);
   } catch (error) {
     const { makeWritable, newer, title, update } = t.failures.data;
     const [reason, remedy] =
@@ -161,7 +161,7 @@ function start(line: AppCommandLine): void {
     void exitBeforeReady(1);
     return;
   }
-  const views = new ViewClient(log);
+  const views = new ViewClient(logger);
   const links: string[] = [];
   const keepLink = (event: { preventDefault: () => void }, url: string): void => {
     event.preventDefault();
@@ -201,7 +201,7 @@ function openerFor(
 
 /** Builds everything and shows the window. */
 function boot(line: AppCommandLine, root: string, store: SettingsStore, views: ViewClient): void {
-  log.info('started', { version: app.getVersion(), electron: process.versions.electron });
+  logger.info('started', { version: app.getVersion(), electron: process.versions.electron });
   nativeTheme.themeSource = store.settings().theme;
   setAppLanguage(store.settings().language, app.getLocale(), systemRegion());
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
@@ -217,7 +217,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     icon: developmentIcon(),
     hidden,
     tile: line.tile,
-    log,
+    logger,
   });
   const toFront = (): void => focusWindow(window);
   const emit = (event: RendererEvent): void => sendEvent(window, event);
@@ -236,7 +236,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
   setMenu(menu);
   const loginArgs = line.data === null ? [] : ['--data', root];
-  if (startsAtLogin(store.settings())) renewStartAtLogin(loginArgs, log);
+  if (startsAtLogin(store.settings())) renewStartAtLogin(loginArgs, logger);
   const applySettings = (now: Settings, before: Settings): void => {
     if (now.language !== before.language) {
       setAppLanguage(now.language, app.getLocale(), systemRegion());
@@ -255,7 +255,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     pages,
     quota,
     applySettings,
-    openLink: (url) => openExternalLink(url, window.webContents, log),
+    openLink: (url) => openExternalLink(url, window.webContents, logger),
     getLinkPreview: (url) => getLinkPreview(window, url),
     askWhere: (title, form) => askExportPath(window, title, form),
     askWhereFile: (name) => askSavePath(window, name),
@@ -263,12 +263,14 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     showProgress: (share) => showProgress(window, share),
     hasTray: () => tray.isSupported(),
     installUpdate: () =>
-      services.updates.accept(() => void openExternalLink(releases ?? '', window.webContents, log)),
+      services.updates.accept(
+        () => void openExternalLink(releases ?? '', window.webContents, logger),
+      ),
   });
   // For `lockstep backup`.
-  const controlSocket = serveControlSocket(root, null, log);
+  const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
-  serveRequests({ groups: manager, user: services.user, windowSession, system }, log);
+  serveRequests({ groups: manager, user: services.user, windowSession, system }, logger);
   hideOrQuitOnClose(window, { ...services, store, tray });
   followLinks(window, windowSession);
   if (hidden) windowSession.setVisible(window.isVisible());
@@ -294,7 +296,7 @@ function openGroups(
     window.toFront();
     if (message === null) windowSession.selectGroup({ group });
     else void windowSession.showMessage(group, message);
-  }, log);
+  }, logger);
   const notifier = new Notifier({
     settings: () => store.settings(),
     isFocused: window.isFocused,
@@ -303,7 +305,7 @@ function openGroups(
     hide: (group) => notifications.hide(group),
   });
   const discovery = new AppDiscovery({
-    log,
+    logger,
     isWanted: () => store.settings().nearby,
     startsLate: hasFirewallPrompt(),
     inviteTo: async (group) =>
@@ -320,7 +322,7 @@ function openGroups(
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
-  const common = { openPeerHandle, store, log, notifier, site };
+  const common = { openPeerHandle, store, logger, notifier, site };
   const manager = new GroupManager({ ...common, views, forgetInvite, relaySupply });
   manager.subscribe(pages);
   const user = new UserState({
@@ -334,7 +336,7 @@ function openGroups(
   });
   manager.subscribe(user);
   const sleeper = user.devices.withReadMarkFlush(suspendable);
-  const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(log), log);
+  const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relaySupply?.recheck());
@@ -378,10 +380,10 @@ function openGroups(
 
 /** The HTTP server that serves the web client to phones. It does not start until it is needed. */
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
-  const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, log });
+  const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
     manager().get(group)?.peer?.status().members ?? [];
-  return new PhonePages({ host, store, membersOf, log });
+  return new PhonePages({ host, store, membersOf, logger });
 }
 
 /** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `RelaySupply`. */
@@ -389,27 +391,27 @@ function relaySupplyFor(line: AppCommandLine, folder: string): RelaySupply | nul
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const fileServers = serversOf(fileServerSourceOf(line, process.env), DEFAULT_FILE_SERVERS);
-  return new RelaySupply({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, log });
+  return new RelaySupply({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, logger });
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */
 function openWebRtc(): ReturnType<typeof answerWebRtc> {
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
-  return answerWebRtc(stunServers, startWebRtcUtility, log);
+  return answerWebRtc(stunServers, startWebRtcUtility, logger);
 }
 
 /** Starts checking for updates, if this build has a release URL. */
 function openUpdates(changed: () => void): Updates {
   const installs = canInstall(process.resourcesPath);
   const loadUpdater = async () =>
-    (await import('./app/updates/updater.ts')).createUpdater(log, installs);
+    (await import('./app/updates/updater.ts')).createUpdater(logger, installs);
   const updates = new Updates({
     load: releases === null ? null : loadUpdater,
     canInstall: installs,
     quit: () => app.quit(),
     restart: () => app.relaunch(),
     changed,
-    log,
+    logger,
   });
   updates.start();
   return updates;
@@ -438,7 +440,14 @@ function createInspectors(
   const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
   const labFolder = join(root, 'lab');
   const icon = developmentIcon();
-  const inspectors = new InspectorWindows({ manager, startProcess, labFolder, preload, icon, log });
+  const inspectors = new InspectorWindows({
+    manager,
+    startProcess,
+    labFolder,
+    preload,
+    icon,
+    logger,
+  });
   if (lab) inspectors.openLab();
   return inspectors;
 }
@@ -447,18 +456,18 @@ function createInspectors(
 function applyToSystem(now: Settings, before: Settings, args: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
   const isSame = now.spelling === before.spelling && now.language === before.language;
-  if (!isSame) checkSpelling(now.spelling, log);
+  if (!isSame) checkSpelling(now.spelling, logger);
   const isOn = startsAtLogin(now);
-  if (isOn !== startsAtLogin(before)) startAtLogin(isOn, args, log);
+  if (isOn !== startsAtLogin(before)) startAtLogin(isOn, args, logger);
 }
 
 /** Hardens Electron's session. Must run before a renderer exists. */
 function guardPage({ spelling }: Settings, findFile: FindFile): void {
-  checkSpelling(spelling, log);
-  servePage(join(dist, 'renderer'), findFile, log);
+  checkSpelling(spelling, logger);
+  servePage(join(dist, 'renderer'), findFile, logger);
   limitPermissions();
-  denyNetwork(log);
-  denyDownloads(log);
+  denyNetwork(logger);
+  denyDownloads(logger);
 }
 
 /** The tray icon appears once the desktop confirms that it has a tray. */

@@ -62,7 +62,7 @@ export async function groupOnSite(
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
   const site = await serveSite(launcher, stunServers, forwarder);
-  const pool = createRelayPool({ allowed: urls, log: SILENT });
+  const pool = createRelayPool({ allowed: urls, logger: SILENT });
   onTestFinished(async () => {
     pool.close();
     await Promise.all(relays.map((relay) => relay.close()));
@@ -90,7 +90,7 @@ export async function groupAtPageServer(host: string, given: Partial<PeerOptions
   const port = await freePort();
   const origin = `http://${host}:${port}`;
   const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
-  const pages = new PageHost({ folder, publicOrigin: origin, log: SILENT });
+  const pages = new PageHost({ folder, publicOrigin: origin, logger: SILENT });
   await pages.start({ host: '127.0.0.1', port });
   onTestFinished(() => pages.close());
   const options = { ...ADA, pages: pages.attach, ...given };

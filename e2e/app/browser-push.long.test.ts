@@ -20,9 +20,9 @@ async function groupWithMailbox() {
   const [relay, port] = await Promise.all([startTestRelay(), freePort()]);
   const origin = `http://localhost:${port}`;
   const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
-  const host = new PageHost({ folder, publicOrigin: origin, log: SILENT });
+  const host = new PageHost({ folder, publicOrigin: origin, logger: SILENT });
   await host.start({ host: '127.0.0.1', port });
-  const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
+  const pool = createRelayPool({ allowed: [relay.url], logger: SILENT });
   for (const one of [relay, pool, host]) onTestFinished(() => one.close());
   const mailbox = { relays: () => Promise.resolve(pool), choose: [relay.url] };
   const { peer: ada } = await startPeer(1, {

@@ -202,7 +202,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   const port = await freePort();
   const origin = `http://localhost:${port}`;
   const folder = fileURLToPath(new URL('../../dist/web', import.meta.url));
-  const pages = new PageHost({ folder, publicOrigin: origin, log: SILENT });
+  const pages = new PageHost({ folder, publicOrigin: origin, logger: SILENT });
   await pages.start({ host: '127.0.0.1', port });
   onTestFinished(() => pages.close());
   const found = async (groupName: string, text: string) => {

@@ -39,7 +39,7 @@ async function storeDetached(
   const written = new RecordWriter(group.id, ben, idOf(1)).write(requests);
   const file = new DetachedFile({
     folder,
-    log: SILENT,
+    logger: SILENT,
     current: () => [],
     barrier: async () => null,
   });

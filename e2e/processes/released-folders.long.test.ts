@@ -45,7 +45,7 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
       // The group names its relays with ports that other programs may have by now.
       const pool = createRelayPool({
         allowed: /^ws:\/\/127\.0\.0\.1:\d+$/,
-        log: SILENT,
+        logger: SILENT,
         webSockets: { connect: (_, ...rest) => webSockets.connect(relay.url, ...rest) },
       });
       onTestFinished(() => pool.close());

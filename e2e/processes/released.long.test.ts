@@ -96,7 +96,7 @@ async function openLaterPeer(id: number, invite: string): Promise<Peer> {
       name: null,
       features: OWN_FEATURES | (1 << 20),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      log: createLogger({ level: 'error', write: () => {} }),
+      logger: createLogger({ level: 'error', write: () => {} }),
     },
     () => {},
   );

@@ -33,7 +33,7 @@ import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
 import { runStartupAction } from './startup-action.ts';
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const ada: PeerProfile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 6001 };
 const beginning = { ...ada, groupName: 'Lab' };
 const form = { ...ada, seed: '127.0.0.1:6009', invite: '', code: '' };
@@ -70,7 +70,7 @@ let windowSession: WindowSession;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
-  store = openSettingsStore(root, log);
+  store = openSettingsStore(root, logger);
   sent = [];
   forgotten = [];
   news = [];
@@ -541,7 +541,7 @@ describe('joining', () => {
   /** The app ends, and starts again. */
   async function restart(): Promise<void> {
     await manager.shutDown();
-    store = openSettingsStore(root, log);
+    store = openSettingsStore(root, logger);
     begin();
     await showFirst();
   }
@@ -556,7 +556,7 @@ describe('joining', () => {
     expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
     node.tell(ready);
     await untilShown({ kind: 'open' });
-    expect(openSettingsStore(root, log).joins()).toEqual([]);
+    expect(openSettingsStore(root, logger).joins()).toEqual([]);
     await restart();
     expect(windowSession.view().groups).toHaveLength(1);
   });
@@ -891,12 +891,12 @@ describe('an open group', () => {
     });
     windowSession.composer.saveDraft({ group: ref, text: '' });
     store.flush();
-    expect(openSettingsStore(root, log).draft(ref)).toBe('hello');
+    expect(openSettingsStore(root, logger).draft(ref)).toBe('hello');
     expect((await windowSession.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
     store.flush();
-    expect(openSettingsStore(root, log).draft(ref)).toBe('');
+    expect(openSettingsStore(root, logger).draft(ref)).toBe('');
   });
 
   test("a fatal error ends it once, with the peer's message", async () => {

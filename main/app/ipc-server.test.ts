@@ -32,9 +32,9 @@ beforeEach(() => {
       return null;
     },
   } as unknown as RequestHandlers['system'];
-  const log = createLogger({ level: 'debug', write: (line) => logged.push(line) });
+  const logger = createLogger({ level: 'debug', write: (line) => logged.push(line) });
   const windowSession = {} as RequestHandlers['windowSession'];
-  serveRequests({ system, windowSession, groups: { get: () => null } }, log);
+  serveRequests({ system, windowSession, groups: { get: () => null } }, logger);
 });
 
 /** Sends a request from `frame`, in a page whose top frame is `mainFrame`. */

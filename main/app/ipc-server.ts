@@ -11,11 +11,11 @@ import type { Logger } from '../peer/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** Registers a handler for every request. Call once, before the renderer loads. */
-export function serveRequests(handlers: RequestHandlers, log: Logger): void {
+export function serveRequests(handlers: RequestHandlers, logger: Logger): void {
   for (const name of REQUEST_NAMES) {
     ipcMain.handle(name, async (event, args: unknown) => {
-      if (isFromPage(event)) return answerRequest({ name, args }, handlers, log);
-      log.warn('request-from-stranger', { name, url: event.senderFrame?.url ?? '' });
+      if (isFromPage(event)) return answerRequest({ name, args }, handlers, logger);
+      logger.warn('request-from-stranger', { name, url: event.senderFrame?.url ?? '' });
       throw new Error(t.errors.internal);
     });
   }

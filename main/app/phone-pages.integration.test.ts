@@ -23,7 +23,7 @@ function startApp(folder: string, members: object[] = [], taken = new Set<number
     },
     store: { folder, damage: new DamageReports(), folderOf: (ref) => join(folder, ref) },
     membersOf: () => members as unknown as PeerStatus['members'],
-    log: SILENT,
+    logger: SILENT,
   });
   pages.onGroupsChanged();
   return { endpoints, pages, ports };

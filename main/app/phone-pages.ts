@@ -34,7 +34,7 @@ export interface PhonePagesDeps {
   readonly store: Pick<SettingsStore, 'damage' | 'folder' | 'folderOf'>;
   /** Empty while the group is not open. */
   readonly membersOf: (group: GroupRef) => PeerStatus['members'];
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export class PhonePages implements GroupListener {
@@ -48,7 +48,7 @@ export class PhonePages implements GroupListener {
     this.#deps = deps;
     const { damage, folder } = deps.store;
     const none: Stored = { port: FIRST_PORT, groups: [] };
-    const file = { folder, name: 'pages.json', schema: storedSchema, log: deps.log };
+    const file = { folder, name: 'pages.json', schema: storedSchema, logger: deps.logger };
     this.#stored = new JsonDocument({ ...file, empty: none, cautious: () => none, damage });
   }
 
@@ -109,7 +109,7 @@ export class PhonePages implements GroupListener {
 
   /** Falls back to another port only if there are no browser members, whose keys are bound to the origin. */
   async #listen(): Promise<Result<number, PageHostFailure>> {
-    const { host, log } = this.#deps;
+    const { host, logger } = this.#deps;
     const port = this.#stored.data.port;
     let started = await host.start({ host: EVERY_INTERFACE, port });
     const isNeeded = this.#stored.data.groups.some((group) => this.#hasBrowserMembers(group));
@@ -117,7 +117,7 @@ export class PhonePages implements GroupListener {
       const free = await nextFreePort(EVERY_INTERFACE, port + 1);
       started = await host.start({ host: EVERY_INTERFACE, port: free });
     }
-    if (!started.ok) log.warn('pages-not-served', { ...started.error });
+    if (!started.ok) logger.warn('pages-not-served', { ...started.error });
     return started;
   }
 

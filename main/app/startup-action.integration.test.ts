@@ -16,7 +16,7 @@ import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
 import { FakePeer, ready } from '../peer/groups/testing/fake-peer.ts';
 import type { WindowSession } from '../peer/groups/window/window-session.ts';
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';
 const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
@@ -31,7 +31,7 @@ let timesRead: number;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
-  store = openSettingsStore(root, log);
+  store = openSettingsStore(root, logger);
   node = new FakePeer();
   copied = '';
   timesRead = 0;
@@ -168,7 +168,7 @@ describe('an invite on the clipboard', () => {
   /** The app ends, and starts again. */
   async function startAgain(): Promise<void> {
     await manager.shutDown();
-    store = openSettingsStore(root, log);
+    store = openSettingsStore(root, logger);
     await start();
   }
 

@@ -88,7 +88,7 @@ export const GROUPS_FOLDER = 'groups';
 export function serveControlSocket(
   folder: string,
   handlers: ControlHandlers | null,
-  log: Logger,
+  logger: Logger,
 ): Server {
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
@@ -107,7 +107,7 @@ export function serveControlSocket(
       } else if (asked.includes('\n') || asked.length > REQUEST_LENGTH_MAX) socket.destroy();
     });
   });
-  const warnNotListening = (why: string): void => log.warn('commands-not-heard', { why });
+  const warnNotListening = (why: string): void => logger.warn('commands-not-heard', { why });
   server.on('error', ({ message }) => warnNotListening(message));
   try {
     listenIn(folder, server);

@@ -10,23 +10,23 @@ import type { MailboxOptions } from '../peer/replica-host/peer-options.ts';
  */
 export async function openRelayPool(
   allowed: readonly string[],
-  log: Logger,
+  logger: Logger,
   folder: string | null = null,
 ): Promise<Relays> {
   const { createRelayPool } = await import('../peer/mailbox/nostr/pool.ts');
-  return createRelayPool({ allowed, folder, log });
+  return createRelayPool({ allowed, folder, logger });
 }
 
 /** `urls` are those of `--mailbox`; null stands for `--no-mailbox`. */
 export function mailboxOptionsOf(
   urls: readonly string[] | null,
   fileServers: readonly string[],
-  log: Logger,
+  logger: Logger,
   folder: string,
 ): MailboxOptions | null {
   if (urls === null) return null;
   return {
-    relays: lazy(() => openRelayPool(urls, log, folder)),
+    relays: lazy(() => openRelayPool(urls, logger, folder)),
     ...(urls.length > 0 && { choose: urls }),
     fileServers: { allowed: fileServers, choose: fileServers },
   };

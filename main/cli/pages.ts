@@ -35,13 +35,13 @@ export function parsePages(
 /** Null if no page is to be served. The error is worded for the user. */
 export async function servePages(
   option: PagesOption | undefined,
-  log: Logger,
+  logger: Logger,
 ): Promise<Result<PageHost | null, string>> {
   if (option === undefined) return ok(null);
   const { at, publicOrigin } = option;
   // The web client's folder is a sibling of the program's folder, both in dist/ and in the server package.
   const folder = fileURLToPath(new URL(/* @vite-ignore */ '../web', import.meta.url));
-  const host = new PageHost({ folder, publicOrigin, log });
+  const host = new PageHost({ folder, publicOrigin, logger });
   const started = await host.start(at);
   if (started.ok) return ok(host);
   const { kind, why } = started.error;

@@ -134,7 +134,7 @@ beforeEach(() => {
     options,
     output,
     input: source,
-    log: createLogger({ level: 'silent' }),
+    logger: createLogger({ level: 'silent' }),
   });
 });
 

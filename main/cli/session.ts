@@ -39,7 +39,7 @@ export interface HeadlessSessionOptions {
   readonly output: BufferedStdout;
   /** Null: read no input, and run until stopped. */
   readonly input: LineInput | null;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The host's optional services, passed on to the peer. */
   readonly services?: Pick<PeerOptions, 'mailbox' | 'nearby' | 'pages' | 'webRtc'>;
   /** Called each time the peer has opened. */
@@ -51,7 +51,7 @@ export class HeadlessSession {
   readonly #options: CommandLine;
   readonly #output: BufferedStdout;
   readonly #input: LineInput | null;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #services: HeadlessSessionOptions['services'];
   readonly #opened: HeadlessSessionOptions['opened'];
   #interface: HeadlessInterface | null = null;
@@ -78,11 +78,11 @@ export class HeadlessSession {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, log, services, opened }: HeadlessSessionOptions) {
+  constructor({ options, output, input, logger, services, opened }: HeadlessSessionOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
-    this.#log = log;
+    this.#logger = logger;
     this.#services = services;
     this.#opened = opened;
     this.#finished = new Promise((resolve) => {
@@ -110,7 +110,7 @@ export class HeadlessSession {
     const { facts, pages: _address, ...options } = this.#options;
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(fork && { fork, name: null }) };
-    const opened = await openPeer({ ...how, ...this.#services, log: this.#log }, (event) =>
+    const opened = await openPeer({ ...how, ...this.#services, logger: this.#logger }, (event) =>
       this.#onEvent(event),
     );
     if (!opened.ok) {

@@ -25,7 +25,7 @@ function open(): JsonDocument<{ isOpen: boolean }> {
     empty: { isOpen: true },
     cautious: () => ({ isOpen: false }),
     damage: { report: ({ about }) => void reported.push(about) },
-    log: createLogger({ level: 'silent' }),
+    logger: createLogger({ level: 'silent' }),
   });
 }
 

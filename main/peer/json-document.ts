@@ -36,7 +36,7 @@ export class JsonDocument<Data> {
 
   /** Writes synchronously, unless nothing has changed. False if that fails, or would replace a file that could not be read. */
   save(): boolean {
-    const { folder, log, name } = this.#deps;
+    const { folder, logger, name } = this.#deps;
     if (!this.#isWritable) return false;
     const text = JSON.stringify(this.data);
     if (text === this.#saved) return true;
@@ -46,7 +46,7 @@ export class JsonDocument<Data> {
       this.#saved = text;
       return true;
     } catch (error) {
-      log.error('document-not-written', { name, why: (error as Error).message });
+      logger.error('document-not-written', { name, why: (error as Error).message });
       return false;
     }
   }

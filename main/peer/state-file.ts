@@ -12,7 +12,7 @@ export interface StateFileOptions<Data> {
   readonly folder: string;
   readonly name: string;
   readonly schema: v.GenericSchema<unknown, Data>;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export type StateFile<Data> =
@@ -90,12 +90,12 @@ function textOf(path: string): Promise<string | null> {
 }
 
 function damaged(
-  { log, name }: Pick<StateFileOptions<unknown>, 'log' | 'name'>,
+  { logger, name }: Pick<StateFileOptions<unknown>, 'logger' | 'name'>,
   why: string,
   isSetAside: boolean,
   json: unknown = null,
 ): DamagedFile {
-  log.warn('state-file-damaged', { name, why, isSetAside });
+  logger.warn('state-file-damaged', { name, why, isSetAside });
   const message = `${name} is damaged or unreadable. It is kept, and this peer goes on without it.`;
   const warning = { code: 'DAMAGED', message, fatal: false, about: name } as const;
   return { kind: 'damaged', isSetAside, json, why, warning };

@@ -6,15 +6,15 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function lines(level: LogLevel): { log: ReturnType<typeof createLogger>; written: string[] } {
+function lines(level: LogLevel): { logger: ReturnType<typeof createLogger>; written: string[] } {
   const written: string[] = [];
-  const log = createLogger({ level, write: (line) => written.push(line), now: () => 0 });
-  return { log, written };
+  const logger = createLogger({ level, write: (line) => written.push(line), now: () => 0 });
+  return { logger, written };
 }
 
 test('a line is one JSON object with its event and fields', () => {
-  const { log, written } = lines('debug');
-  log.with({ peer: 3 }).warn('link-down', { why: 'a\nb', refused: true });
+  const { logger, written } = lines('debug');
+  logger.with({ peer: 3 }).warn('link-down', { why: 'a\nb', refused: true });
   expect(written).toEqual([
     '{"time":"1970-01-01T00:00:00.000Z","level":"warn","event":"link-down","peer":3,' +
       '"why":"a\\nb","refused":true}\n',
@@ -26,11 +26,11 @@ test.each<[LogLevel, string[]]>([
   ['warn', ['warn', 'error']],
   ['silent', []],
 ])('at level %s these are written: %j', (level, expected) => {
-  const { log, written } = lines(level);
-  log.debug('e');
-  log.info('e');
-  log.warn('e');
-  log.error('e');
+  const { logger, written } = lines(level);
+  logger.debug('e');
+  logger.info('e');
+  logger.warn('e');
+  logger.error('e');
   expect(written.map((line) => (JSON.parse(line) as { level: string }).level)).toEqual(expected);
 });
 
@@ -40,10 +40,10 @@ test('isLogLevel accepts only exact level names', () => {
 
 test('a flood of one event is rate-limited, and the suppressed lines are counted', () => {
   vi.useFakeTimers();
-  const { log, written } = lines('info');
+  const { logger, written } = lines('info');
   const flood = (): void => {
-    for (let i = 0; i < 2_940; i += 1) log.with({ i }).info('refused');
-    log.warn('disk-full');
+    for (let i = 0; i < 2_940; i += 1) logger.with({ i }).info('refused');
+    logger.warn('disk-full');
   };
   flood();
   expect(written).toHaveLength(101);
@@ -58,9 +58,9 @@ test('a flood of one event is rate-limited, and the suppressed lines are counted
 
 test('lines within the quota set no timer, and the quota is renewed each minute', () => {
   vi.useFakeTimers();
-  const { log, written } = lines('info');
+  const { logger, written } = lines('info');
   for (let minute = 0; minute < 3; minute += 1) {
-    for (let i = 0; i < 100; i += 1) log.info('refused');
+    for (let i = 0; i < 100; i += 1) logger.info('refused');
     expect(vi.getTimerCount()).toBe(0);
     vi.advanceTimersByTime(60_000);
   }
@@ -68,10 +68,10 @@ test('lines within the quota set no timer, and the quota is renewed each minute'
 });
 
 test('untrusted text is escaped and truncated', () => {
-  const { log, written } = lines('info');
+  const { logger, written } = lines('info');
   const why = '\n{"event":"forged"}\r\u0085\u2028\u009b2J\u001b[2J\u202egnp';
-  log.info('refused', { why });
-  log.info('refused', { why: 'x'.repeat(1_000_000) });
+  logger.info('refused', { why });
+  logger.info('refused', { why: 'x'.repeat(1_000_000) });
   expect(written[0]).toMatch(/^[ -~]+\n$/);
   expect(JSON.parse(written[0] ?? '')).toMatchObject({ event: 'refused', why });
   expect(written[1]?.length).toBeLessThan(5_000);

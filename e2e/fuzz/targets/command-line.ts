@@ -41,7 +41,7 @@ const words = [
   ...linkWords,
 ];
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 
 export function commandLine(): FuzzTarget {
   const draw = mutatedInputs({ valid, words });
@@ -77,7 +77,7 @@ function checkWords(input: FuzzInput): void {
     seeds,
     invite,
     code: null,
-    log,
+    logger,
   });
   if (!options.ok)
     assertInvariant(options.error.code === 'BAD_OPTION', `refused as ${options.error.code}`);
@@ -87,7 +87,7 @@ function checkWords(input: FuzzInput): void {
 function checkPeer(line: CommandLine): void {
   checkNumbers(line);
   assertInvariant(line.data !== '', 'no data folder');
-  const checked = checkOptions({ ...line, code: null, log });
+  const checked = checkOptions({ ...line, code: null, logger });
   assertInvariant(checked.ok, checked.ok ? '' : `the peer refuses it: ${checked.error.message}`);
 }
 

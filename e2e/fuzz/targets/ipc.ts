@@ -199,15 +199,15 @@ function changedArguments(random: Random, args: unknown): unknown {
 
 async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
-  const log = createLogger({ level: 'error', write: (line) => void logged.push(line) });
-  const store = new SettingsStore(root, remembered, log);
-  const { manager, user, windowSession } = createGroupFixture(openPeer, store, { log });
+  const logger = createLogger({ level: 'error', write: (line) => void logged.push(line) });
+  const store = new SettingsStore(root, remembered, logger);
+  const { manager, user, windowSession } = createGroupFixture(openPeer, store, { logger });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
   const inspectors = { inspect: () => undefined, openLab: () => undefined };
   const page = {} as WebContents;
-  const openLink = (url: string): Promise<void> => openExternalLink(url, page, log);
+  const openLink = (url: string): Promise<void> => openExternalLink(url, page, logger);
   const desktop = {
     applySettings,
     askWhere,
@@ -224,7 +224,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
   const system = createSystemHandlers({ manager, windowSession, store, ...desktop });
-  serveRequests({ groups: manager, user, windowSession, system }, log);
+  serveRequests({ groups: manager, user, windowSession, system }, logger);
   await manager.openAll();
   openedUrls.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {

@@ -25,7 +25,7 @@ const STEPS_MORE = 4_000;
 
 const group = chance(0).subarray(0, 16);
 const [member, place] = ['10.0.0.1', '10.0.0.1:6001'];
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 /** As long as an answer. */
 const noBits = new Uint8Array(246);
 
@@ -116,7 +116,7 @@ function saidAfter(datagram: Uint8Array): number {
   let said = 0;
   let hear: MulticastListener['received'] = () => undefined;
   const computer = new MdnsDiscovery(
-    { log, broadcast: null, changed: () => undefined },
+    { logger, broadcast: null, changed: () => undefined },
     (listener) => {
       hear = listener.received;
       return { send: () => said++, close: () => undefined };

@@ -23,7 +23,7 @@ import { scratchFolder } from '../scratch.ts';
 const root = scratchFolder();
 const file = join(root, 'lockstep.json');
 const copy = join(root, 'lockstep.copy.json');
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 /** Writing dominates the cost, so only one in this many file lengths is written back. */
 const GO_ON_ONE_IN = 16;
 const screen = { x: 0, y: 0, width: 1920, height: 1080 };
@@ -104,7 +104,7 @@ function checkFile(input: FuzzInput): void {
   writeFileSync(copy, input[1] ?? '');
   let groups: SettingsStore;
   try {
-    groups = openSettingsStore(root, log);
+    groups = openSettingsStore(root, logger);
   } catch (error) {
     if (!(error instanceof NewerSettingsError)) throw error;
     assertInvariant(
@@ -135,7 +135,7 @@ function checkGoesOn(groups: SettingsStore): void {
   for (const group of added.groups) groups.rememberGroup(group);
   groups.saveDraft('three', 'more');
   groups.flush();
-  const again = openSettingsStore(root, log);
+  const again = openSettingsStore(root, logger);
   assertInvariant(
     isDeepStrictEqual(again.groups(), groups.groups()),
     'the groups change by a restart',

@@ -11,14 +11,14 @@ import type { Logger } from '../../peer/logger.ts';
 const BUG_EXIT_CODE = 70;
 
 /** Ends the app on any unexpected exception. Call first. */
-export function exitOnUncaughtErrors(log: () => Logger, logFile: () => string | null): void {
+export function exitOnUncaughtErrors(logger: () => Logger, logFile: () => string | null): void {
   let ending = false;
   const end = (error: unknown): void => {
     // Later exceptions are ignored while the dialog is open.
     if (ending) return;
     ending = true;
     const body = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    log().error('bug', { reason: body });
+    logger().error('bug', { reason: body });
     try {
       const file = logFile();
       const { log, title, body } = t.failures.bug;

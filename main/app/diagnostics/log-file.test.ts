@@ -17,9 +17,9 @@ test.each([
   ['info', ['b']],
   ['loud', ['log-level-unknown', 'b']],
 ])('the level %s lets through %j', (level, events) => {
-  const { log, file } = openLogFile(root, level);
-  log.debug('a');
-  log.info('b');
+  const { logger, file } = openLogFile(root, level);
+  logger.debug('a');
+  logger.info('b');
   const lines = readFileSync(file, 'utf8').trim().split('\n');
   expect(lines.map((line) => (JSON.parse(line) as { event: string }).event)).toEqual(events);
 });

@@ -13,7 +13,7 @@ import type { Logger } from '../../peer/logger.ts';
 const LOG_BYTES_MAX = 480 * 1024;
 
 /** Opens the log of a data root. An unknown `level` falls back to `info`, with a warning. */
-export function openLogFile(root: string, level: string): { log: Logger; file: string } {
+export function openLogFile(root: string, level: string): { logger: Logger; file: string } {
   const folder = join(root, 'logs');
   const file = join(folder, 'lockstep.log');
   makePrivateFolder(folder);
@@ -22,9 +22,9 @@ export function openLogFile(root: string, level: string): { log: Logger; file: s
     ignoreErrors(() => writeSync(2, line));
     append(line);
   };
-  const log = createLogger({ level: isLogLevel(level) ? level : 'info', write });
-  if (!isLogLevel(level)) log.warn('log-level-unknown', { level, known: LOG_LEVELS.join(', ') });
-  return { log, file };
+  const logger = createLogger({ level: isLogLevel(level) ? level : 'info', write });
+  if (!isLogLevel(level)) logger.warn('log-level-unknown', { level, known: LOG_LEVELS.join(', ') });
+  return { logger, file };
 }
 
 /** Returns a function that appends lines to `file` and rotates it to `old` when it is full. */

@@ -38,7 +38,7 @@ export interface InspectorWindowsOptions {
   /** Path of the bundled preload script. */
   readonly preload: string;
   readonly icon: string | null;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export class InspectorWindows {
@@ -71,7 +71,7 @@ export class InspectorWindows {
 
   /** Starts the lab, or focuses it if it is running. */
   openLab(): void {
-    const { labFolder, log, startProcess } = this.#options;
+    const { labFolder, logger, startProcess } = this.#options;
     this.#show(null, () => {
       let lab: Lab | null = null;
       return {
@@ -80,7 +80,7 @@ export class InspectorWindows {
         reorderDelayMs: () => PROCESSES_APART_MS,
         begin: (listener) => {
           lab = new Lab(labFolder, startProcess, listener);
-          lab.begin().catch((error: Error) => log.error('lab-failed', { why: error.message }));
+          lab.begin().catch((error: Error) => logger.error('lab-failed', { why: error.message }));
         },
         act: (asked) => {
           const act = decodeLabAction(asked);
@@ -131,7 +131,7 @@ export class InspectorWindows {
   }
 
   #open(content: InspectorContent, message: MessageId | null): BrowserWindow {
-    const { icon, log, preload } = this.#options;
+    const { icon, logger, preload } = this.#options;
     const window = new BrowserWindow({
       width: 1280,
       height: 860,
@@ -142,7 +142,7 @@ export class InspectorWindows {
       ...(icon === null ? {} : { icon }),
       webPreferences: pagePreferences(preload),
     });
-    confineRenderer(window.webContents, INSPECTOR_URL, log);
+    confineRenderer(window.webContents, INSPECTOR_URL, logger);
     const facts = recordTrace(content, (fresh) => {
       if (!window.isDestroyed()) window.webContents.send(INSPECTOR_CHANNELS.facts, fresh);
     });
@@ -165,7 +165,7 @@ export class InspectorWindows {
     // A window can be destroyed without a `close` event.
     window.once('closed', () => void facts.end());
     window.loadURL(INSPECTOR_URL).catch((error: Error) => {
-      log.error('page-not-loaded', { reason: error.message });
+      logger.error('page-not-loaded', { reason: error.message });
     });
     return window;
   }

@@ -52,7 +52,7 @@ vi.mock('electron', () => {
   };
 });
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const contents = {
   on: (name: string, handler: (...args: unknown[]) => unknown) => told.set(name, handler),
   setWebRTCIPHandlingPolicy: () => undefined,
@@ -100,30 +100,30 @@ test.each<[string, object, boolean]>([
     false,
   ],
 ])('a click gives %s: %o, %s', async (_what, details, isGranted) => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   click();
   expect(await askFor('media', details)).toBe(isGranted);
   expect(asked.links).toEqual([]);
 });
 
 test('the space bar permits recording but does not open a link', async () => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   press(' ');
-  await openExternalLink('https://one.example/', contents, log);
+  await openExternalLink('https://one.example/', contents, logger);
   expect([await askFor('media', { mediaTypes: ['audio'] }), opened]).toEqual([true, []]);
 });
 
 test('holding the mouse on the microphone permits recording, and the release opens no link', async () => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   told.get('input-event')?.({}, { type: 'mouseDown' });
   const isGranted = await askFor('media', { mediaTypes: ['audio'] });
   click();
-  await openExternalLink('https://one.example/', contents, log);
+  await openExternalLink('https://one.example/', contents, logger);
   expect([isGranted, opened]).toEqual([true, []]);
 });
 
 test('a click permits one recording, and further ones need a confirmation', async () => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   click();
   const answers = [await askFor('media', { mediaTypes: ['audio'] })];
   answers.push(await askFor('media', { mediaTypes: ['audio'] }));
@@ -144,7 +144,7 @@ test.each([
   ['lockstep-app://application/index.html', false],
   ['lockstep-app://app.example/index.html', false],
 ])('whether the renderer may request %s: %s', (url, may) => {
-  denyNetwork(log);
+  denyNetwork(logger);
   const answers: unknown[] = [];
   told.get('before-request')?.({ url }, (answer: unknown) => answers.push(answer));
   expect(answers).toEqual([may ? {} : { cancel: true }]);
@@ -158,7 +158,7 @@ test.each([
   ['script', false],
   ['xhr', false],
 ])('whether the renderer may load an attachment as %s: %s', (resourceType, may) => {
-  denyNetwork(log);
+  denyNetwork(logger);
   const answers: unknown[] = [];
   const asked = { url: 'lockstep-app://files/lake/m1', resourceType };
   told.get('before-request')?.(asked, (answer: unknown) => answers.push(answer));
@@ -168,7 +168,7 @@ test.each([
 test.each(['will-navigate', 'will-redirect', 'will-frame-navigate'])(
   '%s is blocked, except for a reload',
   (name) => {
-    denyNavigation(contents, log);
+    denyNavigation(contents, logger);
     const prevented: string[] = [];
     for (const url of [PAGE_URL, `${PAGE_URL}?x`, 'https://example.org/', 'about:blank']) {
       told.get(name)?.({ url, preventDefault: () => prevented.push(url) });
@@ -183,7 +183,7 @@ const press = (key: string, isAutoRepeat = false) =>
   told.get('before-input-event')?.({}, { type: 'keyDown', key, isAutoRepeat });
 
 test('no window opens, and only a link that may be opened goes to the system', () => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   const answers = ['file:///etc/passwd', 'https://example.org/'].map((url) => {
     click();
     return told.get('window-open')?.({ url });
@@ -202,10 +202,10 @@ test.each<[string, () => unknown, boolean]>([
   ['the mouse that moves', () => told.get('input-event')?.({}, { type: 'mouseMove' }), false],
   ['nothing', () => undefined, false],
 ])('%s opens at most one link, and further ones need a confirmation', async (_what, act, opens) => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   act();
-  await openExternalLink('https://one.example/', contents, log);
-  await openExternalLink('https://two.example/?words', contents, log);
+  await openExternalLink('https://one.example/', contents, logger);
+  await openExternalLink('https://two.example/?words', contents, logger);
   expect(opened).toEqual(opens ? ['https://one.example/'] : []);
   expect(asked.links.at(-1)).toBe('https://two.example/?words');
 });
@@ -213,12 +213,12 @@ test.each<[string, () => unknown, boolean]>([
 test('a confirmation replaces the click, with one dialog at a time', async () => {
   asked.answers.push(1);
   const links = ['https://one.example/', 'https://two.example/', 'https://three.example/'];
-  await Promise.all(links.map((link) => openExternalLink(link, contents, log)));
+  await Promise.all(links.map((link) => openExternalLink(link, contents, logger)));
   expect([asked.links, opened]).toEqual([links.slice(0, 1), links.slice(0, 1)]);
 });
 
 test('each link preview needs its own click or confirmation', async () => {
-  confineRenderer(contents, PAGE_URL, log);
+  confineRenderer(contents, PAGE_URL, logger);
   click();
   expect(await isLinkPreviewWanted('https://one.example/', contents)).toBe(true);
   expect(await isLinkPreviewWanted('https://two.example/', contents)).toBe(false);
@@ -228,7 +228,7 @@ test('each link preview needs its own click or confirmation', async () => {
 });
 
 test('the renderer cannot download files', () => {
-  denyDownloads(log);
+  denyDownloads(logger);
   let prevented = 0;
   const event = { preventDefault: () => (prevented += 1) };
   told.get('will-download')?.(event, { getURL: () => 'data:text/plain,words' });

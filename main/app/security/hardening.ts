@@ -97,7 +97,7 @@ export function registerPageScheme(): void {
 }
 
 /** Items 7 and 18: serves the built renderer with content types and the CSP, and serves attachments. */
-export function servePage(folder: string, findFile: FindFile, log: Logger): void {
+export function servePage(folder: string, findFile: FindFile, logger: Logger): void {
   protocol.handle(scheme, async (request) => {
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {
@@ -107,7 +107,7 @@ export function servePage(folder: string, findFile: FindFile, log: Logger): void
     const path = pageFile(folder, url.pathname);
     const type = path === null ? undefined : contentTypes[extname(path)];
     if (url.host !== 'app' || request.method !== 'GET' || path === null || type === undefined) {
-      log.warn('page-request-refused', { url: request.url });
+      logger.warn('page-request-refused', { url: request.url });
       return plain(404, 'not found');
     }
     try {
@@ -121,7 +121,7 @@ export function servePage(folder: string, findFile: FindFile, log: Logger): void
         },
       });
     } catch {
-      log.warn('page-file-missing', { path });
+      logger.warn('page-file-missing', { path });
       return plain(404, 'not found');
     }
   });
@@ -184,9 +184,9 @@ export function pagePreferences(preload: string): WebPreferences {
 }
 
 /** Confines `contents` to one of the app's pages. */
-export function confineRenderer(contents: WebContents, page: string, log: Logger): void {
-  denyNavigation(contents, log, page);
-  denyNewWindows(contents, log);
+export function confineRenderer(contents: WebContents, page: string, logger: Logger): void {
+  denyNavigation(contents, logger, page);
+  denyNewWindows(contents, logger);
   denyWebviews(contents);
   denyWebRtc(contents);
   trackUserActivation(contents);
@@ -198,10 +198,10 @@ function denyWebRtc(contents: WebContents): void {
 }
 
 /** Cancels every network request of a renderer, as a second line of defence behind the CSP. */
-export function denyNetwork(log: Logger): void {
+export function denyNetwork(logger: Logger): void {
   session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
     if (!isOwn(details)) {
-      log.warn('page-network-refused', { url: redactUrl(details.url) });
+      logger.warn('page-network-refused', { url: redactUrl(details.url) });
       answer({ cancel: true });
       return;
     }
@@ -219,19 +219,19 @@ function isOwn({
 }
 
 /** Renderers cannot download files; the main process writes exports. */
-export function denyDownloads(log: Logger): void {
+export function denyDownloads(logger: Logger): void {
   session.defaultSession.on('will-download', (event, item) => {
     event.preventDefault();
-    log.warn('download-refused', { url: redactUrl(item.getURL()) });
+    logger.warn('download-refused', { url: redactUrl(item.getURL()) });
   });
 }
 
 /** Item 13: blocks navigation, except for a reload of the same page. */
-export function denyNavigation(contents: WebContents, log: Logger, page = PAGE_URL): void {
+export function denyNavigation(contents: WebContents, logger: Logger, page = PAGE_URL): void {
   const stay = (event: { preventDefault: () => void }, url: string): void => {
     if (url === page) return;
     event.preventDefault();
-    log.warn('navigation-refused', { url: redactUrl(url) });
+    logger.warn('navigation-refused', { url: redactUrl(url) });
   };
   contents.on('will-navigate', (event) => stay(event, event.url));
   contents.on('will-redirect', (event) => stay(event, event.url));
@@ -239,9 +239,9 @@ export function denyNavigation(contents: WebContents, log: Logger, page = PAGE_U
 }
 
 /** Item 14: no new windows. A link that the user has clicked opens in the system's browser. */
-function denyNewWindows(contents: WebContents, log: Logger): void {
+function denyNewWindows(contents: WebContents, logger: Logger): void {
   contents.setWindowOpenHandler(({ url }) => {
-    void openExternalLink(url, contents, log);
+    void openExternalLink(url, contents, logger);
     return { action: 'deny' };
   });
 }
@@ -261,17 +261,17 @@ let isAsking = false;
 export async function openExternalLink(
   text: string,
   page: WebContents,
-  log: Logger,
+  logger: Logger,
 ): Promise<void> {
   const link = externalLink(text);
   if (link === null || !(takeClick(page) || (await confirmLink(link)))) {
-    log.warn('link-refused', { url: redactUrl(text) });
+    logger.warn('link-refused', { url: redactUrl(text) });
     return;
   }
   try {
     await shell.openExternal(link);
   } catch (error) {
-    log.warn('link-not-opened', { reason: (error as Error).message });
+    logger.warn('link-not-opened', { reason: (error as Error).message });
   }
 }
 

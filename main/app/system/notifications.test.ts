@@ -28,11 +28,11 @@ vi.mock('electron', () => ({
 }));
 
 const written: string[] = [];
-const log = createLogger({ level: 'info', write: (line) => written.push(line) });
+const logger = createLogger({ level: 'info', write: (line) => written.push(line) });
 const words = { title: 'Lake weekend', message: null, isSummary: false };
 
 test('a notification can be withdrawn after it has timed out, and none remains after quitting', () => {
-  const notifications = new Notifications(() => undefined, log);
+  const notifications = new Notifications(() => undefined, logger);
   notifications.show({ ...words, group: 'a', body: 'Ben: a secret' });
   // Windows emits `close` when a notification moves to the Action Center.
   made.at(-1)?.emit('close', {});
@@ -45,7 +45,7 @@ test('a notification can be withdrawn after it has timed out, and none remains a
 });
 
 test('a failure to show a notification is logged with its reason', () => {
-  new Notifications(() => undefined, log).show({ ...words, group: 'a', body: 'Ben: hello' });
+  new Notifications(() => undefined, logger).show({ ...words, group: 'a', body: 'Ben: hello' });
   made.at(-1)?.emit('failed', {}, 'not allowed');
   expect(written.at(-1)).toContain('not allowed');
 });

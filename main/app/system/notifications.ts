@@ -10,7 +10,7 @@ type Open = (group: GroupRef, message: MessageId | null) => void;
 
 export class Notifications {
   readonly #open: Open;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   /**
    * The last notification of each group; the key null is the summary. References are held because a garbage-collected
    * notification reports no click. Those reported as closed are held too: on Windows their text stays in the Action
@@ -18,9 +18,9 @@ export class Notifications {
    */
   readonly #shown = new Map<GroupRef | null, Notification>();
 
-  constructor(open: Open, log: Logger) {
+  constructor(open: Open, logger: Logger) {
     this.#open = open;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   show({ body, group, isSummary, message, title }: DesktopNotification): void {
@@ -32,7 +32,7 @@ export class Notifications {
     notification.on('click', () => this.#open(group, message));
     // macOS and Windows give a reason, usually that notifications are disabled in the system settings.
     notification.on('failed', (_event, reason) => {
-      this.#log.warn('notification-not-shown', { reason });
+      this.#logger.warn('notification-not-shown', { reason });
     });
     notification.show();
   }

@@ -24,7 +24,7 @@ const closeInherited =
   'for path in /proc/self/fd/*; do fd=${path##*/}; if ((fd > 2)); then exec {fd}>&-; fi; done';
 
 /** Takes the delay lock. Without logind it logs a warning, and sleep is not delayed. */
-export function delaySleep(log: Logger): ReleaseSleepLock {
+export function delaySleep(logger: Logger): ReleaseSleepLock {
   if (process.platform !== 'linux') return () => undefined;
   // Detached, so that Ctrl+C in a terminal reaches only the app, which still has to leave.
   const holder = spawn('bash', ['-c', `${closeInherited}; ${holdLock}`], {
@@ -35,7 +35,7 @@ export function delaySleep(log: Logger): ReleaseSleepLock {
   holder.stderr.setEncoding('utf8').on('data', (more: string) => {
     complaint += more;
   });
-  const failed = (reason: string): void => log.warn('sleep-not-delayed', { reason });
+  const failed = (reason: string): void => logger.warn('sleep-not-delayed', { reason });
   holder.once('error', (error) => failed(error.message));
   holder.once('close', (code) => {
     if (code !== null && code > 0) failed(complaint.trim());

@@ -28,13 +28,13 @@ export function suspendOnSleep(
   monitor: PowerMonitor,
   suspendable: Pick<SuspendablePeers, 'suspend' | 'resume'>,
   delaySleep: () => ReleaseSleepLock,
-  log: Logger,
+  logger: Logger,
 ): () => void {
   let release = delaySleep();
   let awakeCheck: NodeJS.Timeout | undefined;
 
   const resume = (): void => {
-    log.info('computer-wakes');
+    logger.info('computer-wakes');
     clearInterval(awakeCheck);
     // The previous lock is still held if no sleep happened, and would delay the next one needlessly.
     release();
@@ -43,7 +43,7 @@ export function suspendOnSleep(
   };
 
   const suspend = (): void => {
-    log.info('computer-sleeps');
+    logger.info('computer-sleeps');
     clearInterval(awakeCheck);
     // Windows announces some sleeps that never happen, and then sends no `resume`.
     awakeCheck = setInterval(() => {

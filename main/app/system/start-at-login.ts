@@ -14,13 +14,13 @@ import type { AppCommandLine } from '../command-line.ts';
 const withoutWindow = '--hidden';
 
 /** Turns the start at login on or off. `extraArgs` are the arguments to start with. */
-export function startAtLogin(isOn: boolean, extraArgs: readonly string[], log: Logger): void {
+export function startAtLogin(isOn: boolean, extraArgs: readonly string[], logger: Logger): void {
   const command = commandWith(extraArgs);
   if (process.platform !== 'linux') {
     app.setLoginItemSettings({ openAtLogin: isOn, ...loginItem(command) });
     return;
   }
-  changeEntry(log, (file) => {
+  changeEntry(logger, (file) => {
     if (isOn) {
       makePrivateFolder(dirname(file));
       writeFileSync(file, desktopEntry(command));
@@ -36,7 +36,7 @@ export function startAtLogin(isOn: boolean, extraArgs: readonly string[], log: L
  */
 export function renewStartAtLogin(
   extraArgs: readonly string[],
-  log: Logger,
+  logger: Logger,
   platform: NodeJS.Platform = process.platform,
 ): void {
   const command = commandWith(extraArgs);
@@ -44,7 +44,7 @@ export function renewStartAtLogin(
     app.setLoginItemSettings({ openAtLogin: true, ...loginItem(command) });
   }
   if (platform !== 'linux') return;
-  changeEntry(log, (file) => {
+  changeEntry(logger, (file) => {
     if (!existsSync(file)) return;
     const before = readFileSync(file, 'utf8');
     const now = before.replace(/^Exec=.*$/mu, () => execLine(command));
@@ -60,12 +60,12 @@ function commandWith(extraArgs: readonly string[]): readonly string[] {
   return [...program, ...extraArgs, withoutWindow];
 }
 
-function changeEntry(log: Logger, change: (file: string) => void): void {
+function changeEntry(logger: Logger, change: (file: string) => void): void {
   const settings = process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config');
   try {
     change(join(settings, 'autostart', 'lockstep.desktop'));
   } catch (error) {
-    log.warn('start-at-login-not-changed', { reason: (error as Error).message });
+    logger.warn('start-at-login-not-changed', { reason: (error as Error).message });
   }
 }
 

@@ -8,7 +8,7 @@ import type { Updater } from './updates.ts';
 const NOBODY = { value: Promise.resolve('') };
 
 /** `fetches`: download a new version at once, because this build can install it. */
-export function createUpdater(log: Logger, fetches: boolean): Updater {
+export function createUpdater(logger: Logger, fetches: boolean): Updater {
   const updater = updates.autoUpdater;
   Object.assign(updater, { httpExecutor: new UpdaterRequests(), stagingUserIdPromise: NOBODY });
   updater.autoDownload = fetches;
@@ -16,7 +16,7 @@ export function createUpdater(log: Logger, fetches: boolean): Updater {
   updater.forceDevUpdateConfig = !fetches;
   // Installing a .deb asks for a password, which users do not expect on quit.
   updater.autoInstallOnAppQuit = false;
-  const note = (message: unknown): void => log.info('update', { message: String(message) });
+  const note = (message: unknown): void => logger.info('update', { message: String(message) });
   updater.logger = { info: note, warn: note, error: note };
   return updater;
 }

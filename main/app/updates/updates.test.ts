@@ -27,11 +27,11 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
     once: vi.fn<() => never>(),
     quitAndInstall: note('replaced'),
   };
-  const log = createLogger({ level: 'silent' });
+  const logger = createLogger({ level: 'silent' });
   const made = new Updates({
     load: async () => updater,
     canInstall: true,
-    log,
+    logger,
     changed: note('changed'),
     quit: note('quit'),
     restart: note('restarted'),

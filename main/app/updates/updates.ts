@@ -27,7 +27,7 @@ export interface UpdatesOptions {
   readonly restart: () => void;
   /** Called when an update was found. */
   readonly changed: () => void;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export class Updates {
@@ -53,7 +53,7 @@ export class Updates {
   }
 
   async check(): Promise<void> {
-    const { canInstall, changed, load, log } = this.#options;
+    const { canInstall, changed, load, logger } = this.#options;
     try {
       this.#updater ??= (await load?.()) ?? null;
       const answer = await this.#updater?.checkForUpdates();
@@ -66,13 +66,13 @@ export class Updates {
       } catch (error) {
         // The user is sent to the release page instead.
         isReady = false;
-        log.warn('update-not-fetched', { why: (error as Error).message });
+        logger.warn('update-not-fetched', { why: (error as Error).message });
       }
       this.#found = { version, news, isReady };
       changed();
     } catch (error) {
       // Usually the network is down. The next daily check tries again.
-      log.info('no-update-heard', { why: (error as Error).message });
+      logger.info('no-update-heard', { why: (error as Error).message });
     }
   }
 

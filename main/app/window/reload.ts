@@ -6,11 +6,11 @@ import type { Logger } from '../../peer/logger.ts';
 const RELOADS_MAX = 3;
 const RELOAD_WINDOW_MS = 60_000;
 
-export function reloadAfterCrash(window: BrowserWindow, log: Logger): void {
+export function reloadAfterCrash(window: BrowserWindow, logger: Logger): void {
   let crashes: number[] = [];
   window.webContents.on('render-process-gone', (_event, { reason }) => {
     if (reason === 'clean-exit' || window.isDestroyed()) return;
-    log.error('page-crashed', { reason });
+    logger.error('page-crashed', { reason });
     const now = Date.now();
     crashes = [...crashes.filter((at) => now - at < RELOAD_WINDOW_MS), now];
     if (crashes.length <= RELOADS_MAX) window.webContents.reload();

@@ -20,7 +20,7 @@ import {
  * system language's dictionary on another thread, and deletes a half-written one. It also cancels that dictionary's
  * download before it starts.
  */
-export function checkSpelling(isWanted: boolean, log: Logger): void {
+export function checkSpelling(isWanted: boolean, logger: Logger): void {
   if (process.platform === 'darwin') {
     session.defaultSession.setSpellCheckerEnabled(isWanted);
     return;
@@ -29,7 +29,7 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
     ? spellCheckLanguages([...app.getPreferredSystemLanguages(), language])
     : [];
   const known = languages.filter((one) =>
-    dictionaryFileNames(one).every((name) => ensureDictionary(one, name, log)),
+    dictionaryFileNames(one).every((name) => ensureDictionary(one, name, logger)),
   );
   const { defaultSession } = session;
   // Chromium looks for a dictionary only when its language is added, and starts with the system language. So the list
@@ -39,7 +39,7 @@ export function checkSpelling(isWanted: boolean, log: Logger): void {
 }
 
 /** Copies a dictionary to where Chromium looks for it, unless it is there. False if that fails. */
-function ensureDictionary(written: SpellCheckLanguage, name: string, log: Logger): boolean {
+function ensureDictionary(written: SpellCheckLanguage, name: string, logger: Logger): boolean {
   const folder = join(app.getPath('sessionData'), 'Dictionaries');
   const file = join(folder, name);
   if (existsSync(file)) return true;
@@ -51,7 +51,7 @@ function ensureDictionary(written: SpellCheckLanguage, name: string, log: Logger
     );
     return true;
   } catch (error) {
-    log.warn('no-dictionary', { name, reason: (error as Error).message });
+    logger.warn('no-dictionary', { name, reason: (error as Error).message });
     return false;
   }
 }

@@ -32,12 +32,12 @@ export interface WindowOptions {
   readonly hidden: boolean;
   /** The window's tile; null restores its last position. */
   readonly tile: Tile | null;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 /** Opens the main window, which is shown once it is ready. */
 export function openWindow(options: WindowOptions): BrowserWindow {
-  const { store, hidden, icon, log, preload, tile } = options;
+  const { store, hidden, icon, logger, preload, tile } = options;
   const areas = screen.getAllDisplays().map((display) => display.workArea);
   const place =
     tile === null
@@ -53,10 +53,10 @@ export function openWindow(options: WindowOptions): BrowserWindow {
     ...(icon === null ? {} : { icon }),
     webPreferences: pagePreferences(preload),
   });
-  confineRenderer(window.webContents, PAGE_URL, log);
+  confineRenderer(window.webContents, PAGE_URL, logger);
   offerContextMenu(window);
   if (tile === null) rememberPlace(window, store);
-  reloadAfterCrash(window, log);
+  reloadAfterCrash(window, logger);
   window.webContents.on('dom-ready', () => applyTextSize(window, store.settings()));
   // Zooming with the mouse wheel, on platforms that have it.
   window.webContents.on('zoom-changed', (_event, direction) => {
@@ -70,7 +70,7 @@ export function openWindow(options: WindowOptions): BrowserWindow {
     window.show();
   });
   window.loadURL(PAGE_URL).catch((error: Error) => {
-    log.error('page-not-loaded', { reason: error.message });
+    logger.error('page-not-loaded', { reason: error.message });
   });
   return window;
 }

@@ -27,7 +27,7 @@ test('a user creates a list in a topic, picks an option, and finds the result in
       name: 'Ann',
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
       openStore: openLocalStore,
-      log: createLogger({ level: 'silent' }),
+      logger: createLogger({ level: 'silent' }),
     },
     (event) => {
       if (event.kind === 'final') terminal.showFinal(event.entries);

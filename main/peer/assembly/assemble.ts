@@ -75,7 +75,7 @@ export interface AssembledPeer extends FeatureParts {
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checkedOptions, onEvent, options, store } = inputs;
-  const { data: folder, holdCatchUp, log, presence } = options;
+  const { data: folder, holdCatchUp, logger, presence } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
@@ -83,7 +83,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const invite = new InviteCredentials(identity, checkedOptions, inviteStore);
 
   // The replica's driver
-  const lifecycle: Lifecycle = new Lifecycle(log, {
+  const lifecycle: Lifecycle = new Lifecycle(logger, {
     onEvent,
     close: () => void shutdown.close(),
     stopAsRemoved: () => shutdown.stopAsRemoved(),
@@ -117,7 +117,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     core,
     identity,
     lifecycle,
-    log,
+    logger,
     metadata,
     nonce,
     options,

@@ -54,7 +54,7 @@ function optionsOn({ folder = temporaryFolder(), change, persisted }: Disk, port
       });
       return ok(Object.assign(store, change?.(original, handlers)));
     },
-    log: createLogger({ level: 'error', write: () => {} }),
+    logger: createLogger({ level: 'error', write: () => {} }),
   };
 }
 

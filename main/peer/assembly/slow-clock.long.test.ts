@@ -58,7 +58,7 @@ test('a newcomer hears when the invite ended, and that a clock may be the cause'
     code: null,
     name: null,
     inviteStore: NO_INVITES,
-    log: SILENT,
+    logger: SILENT,
   };
   const newcomer = valueOf(await openPeer(options, (event) => void events.push(event)));
   onTestFinished(() => newcomer.close());

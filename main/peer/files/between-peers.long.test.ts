@@ -67,7 +67,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): F
     isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
     isSigned: () => ++signaturesChecked > 0,
-    options: { data, quota, log: { warn: () => undefined } },
+    options: { data, quota, logger: { warn: () => undefined } },
     emit: () => undefined,
   } as never);
 }

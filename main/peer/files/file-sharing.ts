@@ -80,7 +80,7 @@ export interface FileSharingOptions {
   readonly data: string;
   readonly quota?: DiskQuota;
   readonly keepFiles?: number | null;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 /** The components that exist only after loading has finished, and until closing. */
@@ -567,7 +567,7 @@ export class FileSharing implements QuotaTenant {
     this.#afterLoad(({ downloads, exchange, preferences }) => {
       const known = this.#index.files.get(digest);
       if (why === 'damaged' && known !== undefined) {
-        this.#deps.options.log.warn('file-damaged', {});
+        this.#deps.options.logger.warn('file-damaged', {});
         known.isDamaged = true;
         exchange.announce(digest);
         const isDue = !exchange.isWanted(digest) && preferences.of(digest) !== 'refused';
@@ -581,7 +581,7 @@ export class FileSharing implements QuotaTenant {
     if (this.#components === null) return;
     const { downloads, blobs } = this.#components;
     if (failure !== null) {
-      this.#deps.options.log.warn('file-not-stored', { why: failure });
+      this.#deps.options.logger.warn('file-not-stored', { why: failure });
       downloads.stop(digest);
     }
     if (this.#index.files.has(digest)) downloads.progress(digest);

@@ -16,9 +16,9 @@ function discovery(startsLate: boolean): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
   const around = { asked: nothing, invited: nothing, changed: nothing };
-  const log = createLogger({ level: 'silent' });
+  const logger = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
-  const made = new AppDiscovery({ ...around, log, startsLate, inviteTo, isWanted: () => true });
+  const made = new AppDiscovery({ ...around, logger, startsLate, inviteTo, isWanted: () => true });
   made.applySettings();
   return made;
 }

@@ -26,7 +26,7 @@ const REQUESTS_MAX = 10;
 const REQUESTS_A_MINUTE = 20;
 
 interface AppDiscoveryDeps {
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Whether discovery is enabled in the settings. */
   readonly isWanted: () => boolean;
   /**
@@ -72,11 +72,11 @@ export class AppDiscovery {
 
   /** Starts or stops discovery according to the settings. */
   applySettings(): void {
-    const { changed, isWanted, log } = this.#deps;
+    const { changed, isWanted, logger } = this.#deps;
     const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#nearby !== null)) return;
     if (this.#nearby === null) {
-      this.#nearby = network.openLocalDiscovery(log, changed);
+      this.#nearby = network.openLocalDiscovery(logger, changed);
       for (const seeker of this.#seekers.keys()) this.#seek(seeker);
     } else {
       this.hideAll();

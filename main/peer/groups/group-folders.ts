@@ -9,11 +9,11 @@ import type { Logger } from '../logger.ts';
 const DELETION_SUFFIX = '.left';
 
 /** Removes a folder recursively, and logs a failure. */
-export async function removeFolder(folder: string, log: Logger): Promise<void> {
+export async function removeFolder(folder: string, logger: Logger): Promise<void> {
   try {
     await files.removeFolder(folder);
   } catch (error) {
-    log.warn('folder-not-removed', { folder, reason: (error as Error).message });
+    logger.warn('folder-not-removed', { folder, reason: (error as Error).message });
   }
 }
 
@@ -32,9 +32,9 @@ export async function markFolderForDeletion(folder: string): Promise<string> {
 }
 
 /** Removes the subfolders of `folders` that are marked for deletion. */
-export async function removeMarkedFolders(folders: string, log: Logger): Promise<void> {
+export async function removeMarkedFolders(folders: string, logger: Logger): Promise<void> {
   const entries = await files.list(folders).catch(() => []);
   for (const { name } of entries.filter((one) => one.name.endsWith(DELETION_SUFFIX))) {
-    await removeFolder(files.join(folders, name), log);
+    await removeFolder(files.join(folders, name), logger);
   }
 }

@@ -119,7 +119,7 @@ export class GroupManager {
 
   /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
   async openAll(): Promise<void> {
-    const { store, log } = this.#deps;
+    const { store, logger } = this.#deps;
     const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
@@ -127,7 +127,7 @@ export class GroupManager {
     };
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
-    if (!this.#ended) await removeMarkedFolders(store.folder, log);
+    if (!this.#ended) await removeMarkedFolders(store.folder, logger);
   }
 
   async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
@@ -198,13 +198,13 @@ export class GroupManager {
 
   /** Leaves the group permanently and deletes all its local data. */
   async leavePermanently(group: GroupSession): Promise<void> {
-    const { forgetInvite, store, log } = this.#deps;
+    const { forgetInvite, store, logger } = this.#deps;
     const { ref } = group;
     await this.drop(group, 'permanent');
     const id = store.group(ref)?.group;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
-    await removeFolder(aside, log);
+    await removeFolder(aside, logger);
     // If the user has rejoined the same group, that membership still needs the invite.
     const isElsewhere = store.groups().some((other) => other.group === id);
     if (id !== undefined && !isElsewhere) await forgetInvite(id);

@@ -43,7 +43,7 @@ import { OpenGroup } from './open/open-group.ts';
 export interface GroupSessionDeps extends PeerEventHandlerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;

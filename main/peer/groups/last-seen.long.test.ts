@@ -11,7 +11,7 @@ test('a member who only reads, and one who writes without read receipts, were se
   onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
   const urls = relays.map(({ url }) => url);
   const withMail = () => ({
-    mailbox: new RelaySupply({ allowed: urls, candidates: [], log: SILENT }),
+    mailbox: new RelaySupply({ allowed: urls, candidates: [], logger: SILENT }),
   });
   const start = async (app: TestApp): Promise<void> => {
     app.given = withMail();

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
 import { openSettingsStore } from './settings-store.ts';
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const utf16 = (text) => Buffer.from(text, 'utf16le');
 
 test.each([
@@ -17,13 +17,13 @@ test.each([
 ])('lockstep.json is read after an editor has saved it as %s', (_, save) => {
   const root = mkdtempSync(join(tmpdir(), 'lockstep-encodings-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const before = openSettingsStore(root, log);
+  const before = openSettingsStore(root, logger);
   before.saveSettings({ ...before.settings(), showReading: false });
   before.saveEarly('lake', [{ kind: 'queued', text: 'Grüße 🏕' }]);
   before.flush();
   const file = join(root, 'lockstep.json');
   writeFileSync(file, save(readFileSync(file, 'utf8').replaceAll('\n', '\r\n')));
-  const after = openSettingsStore(root, log);
+  const after = openSettingsStore(root, logger);
   expect(after.settings().showReading).toBe(false);
   expect(after.early('lake')).toEqual([{ kind: 'queued', text: 'Grüße 🏕' }]);
 });

@@ -53,27 +53,27 @@ export interface LoadedSettings {
  * Creates the data root if it is missing, and replaces damaged files. Throws if the root can't be created or a file can't be
  * read. Throws {@link NewerSettingsError}, and writes nothing, if a newer version wrote the settings.
  */
-export function readSettings(root: string, log: Logger): LoadedSettings {
+export function readSettings(root: string, logger: Logger): LoadedSettings {
   files.documents.makeFolder(root);
-  const [copy, main] = [read(root, copyName, log), read(root, fileName, log)];
-  removeUnsent(root, log);
+  const [copy, main] = [read(root, copyName, logger), read(root, fileName, logger)];
+  removeUnsent(root, logger);
   const isNew = main.kind === 'missing' && copy.kind === 'missing';
   const backup = contentOf(copy, emptySettingsJson);
   const settings = { ...backup.settings, ...DISCLOSING_NOTHING };
   const content = settingsFromJson(contentOf(main, isNew ? backup : { ...backup, settings }));
-  if (main.kind === 'damaged') writeSettings(root, content, log);
-  if (copy.kind === 'damaged') writeSettingsBackup(root, content, log);
+  if (main.kind === 'damaged') writeSettings(root, content, logger);
+  if (copy.kind === 'damaged') writeSettingsBackup(root, content, logger);
   const warnings = [main, copy].flatMap((file) => (file.kind === 'damaged' ? [file.warning] : []));
   return { content, isNew, warnings };
 }
 
-function read(folder: string, name: string, log: Logger): StateFile<SettingsJson> {
+function read(folder: string, name: string, logger: Logger): StateFile<SettingsJson> {
   const newer = v.pipe(
     newerSchema,
     v.transform(() => 'newer' as const),
   );
   const schema = v.union([settingsContentSchema, newer]);
-  const file = readStateFile<SettingsJson | 'newer'>({ folder, name, schema, log });
+  const file = readStateFile<SettingsJson | 'newer'>({ folder, name, schema, logger });
   if (file.kind === 'damaged' && !file.isSetAside) throw new Error(file.why);
   if (file.kind !== 'read') return file;
   if (file.data === 'newer')
@@ -87,25 +87,29 @@ function contentOf(file: StateFile<SettingsJson>, rest: SettingsJson): SettingsJ
 }
 
 /** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
-export function writeSettings(root: string, content: SettingsContent, log: Logger): void {
-  write(files.join(root, fileName), content, log);
+export function writeSettings(root: string, content: SettingsContent, logger: Logger): void {
+  write(files.join(root, fileName), content, logger);
 }
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
-export function writeSettingsBackup(root: string, content: SettingsContent, log: Logger): void {
-  write(files.join(root, copyName), { ...content, drafts: {}, draftTargets: {}, early: {} }, log);
+export function writeSettingsBackup(root: string, content: SettingsContent, logger: Logger): void {
+  write(
+    files.join(root, copyName),
+    { ...content, drafts: {}, draftTargets: {}, early: {} },
+    logger,
+  );
 }
 
-function write(path: string, content: SettingsContent, log: Logger): void {
+function write(path: string, content: SettingsContent, logger: Logger): void {
   try {
     files.documents.write(path, `${JSON.stringify(settingsToJson(content), null, 2)}\n`);
   } catch (error) {
-    log.warn('settings-not-saved', { reason: (error as Error).message });
+    logger.warn('settings-not-saved', { reason: (error as Error).message });
   }
 }
 
 /** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
-function removeUnsent(root: string, log: Logger): void {
+function removeUnsent(root: string, logger: Logger): void {
   try {
     for (const name of [fileName, copyName]) {
       files.documents.removeLeftover(files.join(root, name));
@@ -117,7 +121,7 @@ function removeUnsent(root: string, log: Logger): void {
       if (rest !== text) files.documents.write(path, rest);
     }
   } catch (error) {
-    log.warn('unsent-text-not-removed', { reason: (error as Error).message });
+    logger.warn('unsent-text-not-removed', { reason: (error as Error).message });
   }
 }
 

@@ -27,7 +27,7 @@ vi.mock(import('node:fs'), async (original) => {
   return { ...fs, writeSync: half as typeof writeSync };
 });
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 
 let root: string;
 
@@ -55,7 +55,7 @@ function record(ref: string, openedAt: number): GroupSettings {
 }
 
 test('saved state survives a restart, with the most recently opened group first', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('old', 1));
   groups.rememberGroup(record('new', 2));
   const settings = { ...groups.settings(), theme: 'dark', startAtLogin: true } as const;
@@ -66,7 +66,7 @@ test('saved state survives a restart, with the most recently opened group first'
   groups.saveWindowBounds({ x: 1, y: 2, width: 800, height: 600, maximized: false });
   groups.flush();
 
-  const again = openSettingsStore(root, log);
+  const again = openSettingsStore(root, logger);
   expect(again.groups().map((group) => group.ref)).toEqual(['new', 'old']);
   expect(again.settings()).toEqual(settings);
   expect(again.draft('new')).toBe('unfinished');
@@ -76,36 +76,36 @@ test('saved state survives a restart, with the most recently opened group first'
 });
 
 test('reopening a group does not duplicate it', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup({ ...record('a', 3), port: 6005 });
   expect(groups.groups()).toEqual([{ ...record('a', 3), port: 6005 }]);
 });
 
 test('updates to a group survive a restart, and a crash loses only the newest', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('a', 1));
   groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
-  expect(openSettingsStore(root, log).group('a')).toEqual(record('a', 1));
+  expect(openSettingsStore(root, logger).group('a')).toEqual(record('a', 1));
   groups.updateGroupNow('a', { diverged: true });
   groups.setMute('a', { notificationLevel: 'off' });
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, notificationLevel: 'off' };
-  expect(openSettingsStore(root, log).group('a')).toEqual({ ...record('a', 1), ...known });
+  expect(openSettingsStore(root, logger).group('a')).toEqual({ ...record('a', 1), ...known });
 });
 
 test('a page that is reloaded a second after a read mark keeps it', () => {
   vi.useFakeTimers();
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.shortenWriteDelay();
   groups.rememberGroup(record('a', 1));
   groups.updateGroupLater('a', { readTo: 7 });
   vi.advanceTimersByTime(1_000);
   vi.useRealTimers();
-  expect(openSettingsStore(root, log).group('a')?.readTo).toBe(7);
+  expect(openSettingsStore(root, logger).group('a')?.readTo).toBe(7);
 });
 
 test('forgetting a group removes all its state, and no other group', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('a', 1));
   groups.rememberGroup(record('b', 2));
   groups.saveDraft('a', 'some words');
@@ -113,17 +113,17 @@ test('forgetting a group removes all its state, and no other group', () => {
   for (const file of readdirSync(root)) {
     expect(readFileSync(join(root, file), 'utf8')).not.toMatch(/"ref": "a"|some words/);
   }
-  expect(openSettingsStore(root, log).groups()).toEqual([record('b', 2)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('b', 2)]);
 });
 
 test('rejects a ref that escapes the groups folder', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('../../keys', 1));
-  expect(openSettingsStore(root, log).groups()).toEqual([]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([]);
 });
 
 test('an emptied draft leaves nothing behind', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.saveDraft('a-group', 'some words');
   groups.saveDraft('a-group', '');
   groups.flush();
@@ -137,7 +137,7 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
     );
 
   beforeEach(() => {
-    const groups = openSettingsStore(root, log);
+    const groups = openSettingsStore(root, logger);
     groups.rememberGroup(record('a', 1));
     groups.saveDraft('a', 'some words, "place": 1');
     const message = '01890a5d-ac96-774b-bcce-b302099a8057';
@@ -151,7 +151,7 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
   });
 
   test('when a group is remembered', () => {
-    openSettingsStore(root, log).rememberGroup(record('b', 2));
+    openSettingsStore(root, logger).rememberGroup(record('b', 2));
     expect(unsentIn()).toEqual(['lockstep.json']);
   });
 
@@ -160,10 +160,10 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
     for (const name of ['lockstep.copy.json', 'lockstep.json.new', 'lockstep.copy.json.new']) {
       copyFileSync(file, join(root, name));
     }
-    expect(openSettingsStore(root, log).draft('a')).toContain('some words');
+    expect(openSettingsStore(root, logger).draft('a')).toContain('some words');
     expect(unsentIn()).toEqual(['lockstep.json']);
     rmSync(file);
-    expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+    expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
   });
 
   test.each([
@@ -172,7 +172,7 @@ describe('unsent text is stored in only one file, so that it is gone once sent a
   ])('when the file is %s', (_how, damage) => {
     const file = join(root, 'lockstep.json');
     writeFileSync(file, damage(readFileSync(file, 'utf8')));
-    openSettingsStore(root, log);
+    openSettingsStore(root, logger);
     expect(readFileSync(`${file}.damaged`, 'utf8')).toContain('"ref": "a"');
     expect(unsentIn()).toEqual([]);
   });
@@ -183,7 +183,7 @@ test.each(['lockstep.json', 'lockstep.copy.json'])(
   (file) => {
     const text = '{"version":2,"groups":"elsewhere"}';
     writeFileSync(join(root, file), text);
-    expect(() => openSettingsStore(root, log)).toThrow(NewerSettingsError);
+    expect(() => openSettingsStore(root, logger)).toThrow(NewerSettingsError);
     expect(readdirSync(root)).toEqual([file]);
     expect(readFileSync(join(root, file), 'utf8')).toBe(text);
   },
@@ -193,7 +193,7 @@ test.each(['not JSON', '{"version":"?"}', '{"version":1,"groups":[{}]}'])(
   'a file containing %s is renamed, and does not prevent a start',
   (text) => {
     writeFileSync(join(root, 'lockstep.json'), text);
-    expect(openSettingsStore(root, log).groups()).toEqual([]);
+    expect(openSettingsStore(root, logger).groups()).toEqual([]);
     expect(readFileSync(join(root, 'lockstep.json.damaged'), 'utf8')).toBe(text);
   },
 );
@@ -243,7 +243,7 @@ test('the file’s own keys are read under the code’s names, and written back 
   for (const content of [json, { ...json, groups: [group, {}] }]) {
     writeFileSync(file, textOf(content));
     rmSync(copy, { force: true });
-    const store = openSettingsStore(root, log);
+    const store = openSettingsStore(root, logger);
     expect(store.group('a')).toMatchObject({
       notificationLevel: 'calls',
       verifiedKeys: ['ben'],
@@ -260,24 +260,26 @@ test('the file’s own keys are read under the code’s names, and written back 
 });
 
 test('accepts a file without the list of joins', () => {
-  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).rememberGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const { joins: _, ...older } = JSON.parse(readFileSync(file, 'utf8')) as { joins: unknown };
   writeFileSync(file, JSON.stringify(older));
-  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
 test('reads early messages that were stored as plain texts', () => {
-  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).rememberGroup(record('a', 1));
   const file = join(root, 'lockstep.json');
   const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
   writeFileSync(file, JSON.stringify({ ...stored, early: { lake: ['Hello'] } }));
-  expect(openSettingsStore(root, log).early('lake')).toEqual([{ kind: 'queued', text: 'Hello' }]);
+  expect(openSettingsStore(root, logger).early('lake')).toEqual([
+    { kind: 'queued', text: 'Hello' },
+  ]);
 });
 
 test('accepts settings of the first release, with defaults for later ones', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   const chosen = { ...groups.settings(), theme: 'dark', nearby: false } as const;
   groups.saveSettings(chosen);
   groups.flush();
@@ -285,45 +287,45 @@ test('accepts settings of the first release, with defaults for later ones', () =
   const remembered = JSON.parse(readFileSync(file, 'utf8')) as { settings: Settings };
   const { fileRoom: _, linkPreviews: __, ...older } = remembered.settings;
   writeFileSync(file, JSON.stringify({ ...remembered, settings: older }));
-  expect(openSettingsStore(root, log).settings()).toEqual(chosen);
+  expect(openSettingsStore(root, logger).settings()).toEqual(chosen);
   expect(readdirSync(root)).not.toContain('lockstep.json.damaged');
 });
 
 test('recovers the groups from the backup if the file is missing', () => {
-  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).rememberGroup(record('a', 1));
   rmSync(join(root, 'lockstep.json'));
-  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
 });
 
 test('closing is explained once', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   expect(groups.closingExplained()).toBe(false);
   groups.trackClosingExplained();
   expect(groups.closingExplained()).toBe(true);
   groups.flush();
-  expect(openSettingsStore(root, log).closingExplained()).toBe(true);
+  expect(openSettingsStore(root, logger).closingExplained()).toBe(true);
   expect(readdirSync(root)).toEqual(['lockstep.json']);
 });
 
 test.runIf(process.platform === 'linux')('a full disk leaves the file unchanged', () => {
-  const groups = openSettingsStore(root, log);
+  const groups = openSettingsStore(root, logger);
   groups.rememberGroup(record('a', 1));
   symlinkSync('/dev/full', join(root, 'lockstep.json.new'));
   groups.rememberGroup(record('b', 2));
 
-  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
   expect(readdirSync(root)).toEqual(['lockstep.copy.json', 'lockstep.json']);
 });
 
 test('settings that are lost to damage disclose nothing, also after the next start', () => {
-  const before = openSettingsStore(root, log);
+  const before = openSettingsStore(root, logger);
   before.rememberGroup(record('a', 1));
   before.saveSettings({ ...before.settings(), showReading: false });
   before.flush();
   writeFileSync(join(root, 'lockstep.json'), '{"version": 1, "gro');
   const off = { showReading: false, showWriting: false, nearby: false, previews: false };
   for (const reported of [['lockstep.json'], []]) {
-    const store = openSettingsStore(root, log);
+    const store = openSettingsStore(root, logger);
     expect(store.settings()).toMatchObject(off);
     expect(store.groups()).toEqual([record('a', 1)]);
     expect(store.damage.warnings.map(({ about }) => about)).toEqual(reported);
@@ -331,10 +333,10 @@ test('settings that are lost to damage disclose nothing, also after the next sta
 });
 
 test('a damaged backup is set aside, and written anew', () => {
-  openSettingsStore(root, log).rememberGroup(record('a', 1));
+  openSettingsStore(root, logger).rememberGroup(record('a', 1));
   writeFileSync(join(root, 'lockstep.copy.json'), 'cut');
-  openSettingsStore(root, log);
+  openSettingsStore(root, logger);
   expect(readFileSync(join(root, 'lockstep.copy.json.damaged'), 'utf8')).toBe('cut');
   rmSync(join(root, 'lockstep.json'));
-  expect(openSettingsStore(root, log).groups()).toEqual([record('a', 1)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([record('a', 1)]);
 });

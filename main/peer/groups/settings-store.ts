@@ -34,17 +34,17 @@ export class SettingsStore {
   /** Warnings about the damaged files in this data root that belong to no group. */
   readonly damage = new DamageReports();
   readonly #root: string;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   #content: SettingsContent;
   readonly #writeDue = new Alarm(() => this.#write());
   #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
   /** No app has used this data root before. */
   #isNew: boolean;
 
-  constructor(root: string, remembered: SettingsContent, log: Logger, isNew = false) {
+  constructor(root: string, remembered: SettingsContent, logger: Logger, isNew = false) {
     this.#root = root;
     this.#content = withTopicDrafts(remembered);
-    this.#log = log;
+    this.#logger = logger;
     this.#isNew = isNew;
   }
 
@@ -227,7 +227,7 @@ export class SettingsStore {
     const isFirst = this.#isNew;
     this.#isNew = false;
     // The file's existence tells later starts that they are not the first.
-    if (isFirst) writeSettings(this.#root, this.#content, this.#log);
+    if (isFirst) writeSettings(this.#root, this.#content, this.#logger);
     return isFirst;
   }
 
@@ -247,7 +247,7 @@ export class SettingsStore {
 
   #write(): void {
     this.#writeDue.clear();
-    writeSettings(this.#root, this.#content, this.#log);
+    writeSettings(this.#root, this.#content, this.#logger);
   }
 
   #others(ref: GroupRef): readonly GroupSettings[] {
@@ -262,7 +262,7 @@ export class SettingsStore {
   #changeWithBackup(part: Partial<SettingsContent>): void {
     this.#change(part);
     this.flush();
-    writeSettingsBackup(this.#root, this.#content, this.#log);
+    writeSettingsBackup(this.#root, this.#content, this.#logger);
   }
 
   #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
@@ -283,9 +283,9 @@ function withTopicDrafts(remembered: SettingsContent): SettingsContent {
 }
 
 /** Throws what {@link readSettings} throws. */
-export function openSettingsStore(root: string, log: Logger): SettingsStore {
-  const { content, isNew, warnings } = readSettings(root, log);
-  const store = new SettingsStore(root, content, log, isNew);
+export function openSettingsStore(root: string, logger: Logger): SettingsStore {
+  const { content, isNew, warnings } = readSettings(root, logger);
+  const store = new SettingsStore(root, content, logger, isNew);
   for (const warning of warnings) store.damage.report(warning);
   return store;
 }

@@ -27,7 +27,7 @@ const options: PeerOptions = {
   invite: null,
   code: null,
   name: 'Ada',
-  log: createLogger({ level: 'silent' }),
+  logger: createLogger({ level: 'silent' }),
 };
 const ready = {
   kind: 'ready',

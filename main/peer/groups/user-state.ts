@@ -34,7 +34,7 @@ export class UserState implements GroupListener {
   readonly devices: OwnDevices;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
-  readonly #log: UserStateOptions['log'];
+  readonly #logger: UserStateOptions['logger'];
   readonly #manager: UserStateOptions['manager'];
   readonly #store: UserStateOptions['store'];
   readonly #direct: OnDemand<DirectService>;
@@ -46,20 +46,20 @@ export class UserState implements GroupListener {
   readonly #summaries = new WeakMap<Peer, string>();
 
   constructor(options: UserStateOptions) {
-    const { log, manager, pages, store: settings, window } = options;
+    const { logger, manager, pages, store: settings, window } = options;
     const devices = new OwnDevices({
       ...options,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => window().selectIfIdle(ref),
     });
-    [this.#log, this.#manager, this.#store] = [log, manager, settings];
+    [this.#logger, this.#manager, this.#store] = [logger, manager, settings];
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
       return new DirectService({ ...options, settings, devices });
     });
     this.#recovery = new OnDemand(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
-      return new RecoveryService({ manager, settings, devices, log });
+      return new RecoveryService({ manager, settings, devices, logger });
     });
     this.devices = devices;
     this.direct = forward(DIRECT_REQUESTS, this.#direct);
@@ -84,7 +84,7 @@ export class UserState implements GroupListener {
     const isDirect = group.status?.direct !== undefined;
     const toDevices = this.devices.linked?.announceLeaving(group.ref);
     const toPartner = isDirect
-      ? this.#direct.tryLoad(this.#log).then((direct) => direct?.announceLeaving(group))
+      ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(group))
       : undefined;
     await withTimeout(Promise.all([toDevices, toPartner]), LEAVING_MS);
     if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);
@@ -122,7 +122,7 @@ export class UserState implements GroupListener {
       service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
     if (service.loaded === null && !isShown) await this.#afterFirstScreen();
     if (!this.#manager.hasEnded) await untilNeeded?.();
-    if (!this.#manager.hasEnded) (await service.tryLoad(this.#log))?.reconcile();
+    if (!this.#manager.hasEnded) (await service.tryLoad(this.#logger))?.reconcile();
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
@@ -139,7 +139,7 @@ export class UserState implements GroupListener {
     if (failure === null || link === null) return;
     void this.#manager.drop(group);
     this.devices.linked?.linking.onOpenFailed(link, failure.error);
-    void this.#recovery.tryLoad(this.#log).then((recovery) => recovery?.onOpenFailed(link));
+    void this.#recovery.tryLoad(this.#logger).then((recovery) => recovery?.onOpenFailed(link));
   }
 
   onRemoved(ref: GroupRef): void {

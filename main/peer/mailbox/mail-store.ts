@@ -150,15 +150,15 @@ export class MailStore {
   readonly #data: MailData;
   /** Null if the file must not be overwritten. */
   readonly #path: string | null;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   #timer: Timer | null = null;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(path: string, file: StateFile<Stored>, group: string, log: Logger) {
+  private constructor(path: string, file: StateFile<Stored>, group: string, logger: Logger) {
     const stored = file.kind === 'read' ? file.data : null;
     this.damage = file.kind === 'damaged' ? file.warning : null;
     this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
-    this.#log = log;
+    this.#logger = logger;
     this.#data =
       stored?.group === group
         ? migrated(stored)
@@ -171,9 +171,9 @@ export class MailStore {
     this.machine = new MailMachine(this.#data);
   }
 
-  static async load(folder: string, group: Uint8Array, log: Logger): Promise<MailStore> {
-    const file = await readLargeStateFile({ folder, name: FILE, schema: STATE, log });
-    return new MailStore(files.join(folder, FILE), file, hexOf(group), log);
+  static async load(folder: string, group: Uint8Array, logger: Logger): Promise<MailStore> {
+    const file = await readLargeStateFile({ folder, name: FILE, schema: STATE, logger });
+    return new MailStore(files.join(folder, FILE), file, hexOf(group), logger);
   }
 
   get data(): Readonly<MailData> {
@@ -283,7 +283,7 @@ export class MailStore {
     if (path === null) return this.#writing;
     this.#writing = this.#writing
       .then(() => files.writeAtomically(path, text))
-      .catch((error: unknown) => this.#log.warn('mailbox-not-saved', { why: String(error) }));
+      .catch((error: unknown) => this.#logger.warn('mailbox-not-saved', { why: String(error) }));
     return this.#writing;
   }
 }

@@ -297,11 +297,11 @@ export class Mailbox {
   }
 
   async #loadState(): Promise<MailStore | null> {
-    const { core, folder, group, invite, log } = this.#deps;
+    const { core, folder, group, invite, logger } = this.#deps;
     const id = group.current?.id ?? invite?.group;
     if (this.#state !== null || id === undefined) return this.#state;
     const { MailStore } = await import('./mail-store.ts');
-    const state = await MailStore.load(folder, id, log);
+    const state = await MailStore.load(folder, id, logger);
     for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
     if (this.#state === null && state.damage !== null) this.#recover(state, state.damage);
     this.#state ??= state;

@@ -150,7 +150,7 @@ export class ConnectionManager {
       accepted: (channel, slot) => this.#accept(channel, slot),
       found: (isFound, missing) => this.#found(isFound, missing),
       moved: (address) => this.#moved(address),
-      failed: (why) => this.#deps.log.error('listener-failed', { why }),
+      failed: (why) => this.#deps.logger.error('listener-failed', { why }),
       ...(hostMissing && { missing: hostMissing }),
     });
     if (!listening.ok) return err(listenError(listening.error, at));
@@ -223,7 +223,7 @@ export class ConnectionManager {
   }
 
   #found(isFound: boolean, missing?: string): void {
-    this.#deps.log.info('found-elsewhere', { isFound, missing });
+    this.#deps.logger.info('found-elsewhere', { isFound, missing });
     if (this.#closing === null) this.#deps.handlers.found(isFound, missing);
   }
 
@@ -233,7 +233,7 @@ export class ConnectionManager {
    */
   #moved(address: string): void {
     if (this.#listening === null || this.#closing !== null) return;
-    this.#deps.log.info('other-network', { address });
+    this.#deps.logger.info('other-network', { address });
     this.#listening = { ...this.#listening, address };
     this.#deps.handlers.moved(address);
     this.#outbound.moved();
@@ -560,7 +560,7 @@ export class ConnectionManager {
       this.#group = groupOf(credentials.roots);
       this.#deps.handlers.groupLearned(this.#group);
     }
-    this.#deps.log.info('link-up', { peer: peer.id, address: connection.address });
+    this.#deps.logger.info('link-up', { peer: peer.id, address: connection.address });
     this.#deps.handlers.connected(peer, connection.hello?.features ?? 0);
   }
 
@@ -578,7 +578,7 @@ export class ConnectionManager {
     this.#established.delete(link.peer.id);
     this.#relay.onDisconnected(link.peer.id);
     link.connection.destroy(why);
-    this.#deps.log.info('link-replaced', { peer: link.peer.id, why });
+    this.#deps.logger.info('link-replaced', { peer: link.peer.id, why });
     this.#deps.handlers.disconnected(link.peer.id, false);
   }
 
@@ -596,11 +596,11 @@ export class ConnectionManager {
     const { refusal, by } = ending;
     const { address, hello } = connection;
     const peer = hello?.id ?? null;
-    this.#deps.log.debug('connection-ended', { peer, address, why: ending.why });
+    this.#deps.logger.debug('connection-ended', { peer, address, why: ending.why });
     if (refusal === null || (BENIGN_REFUSALS.has(refusal.code) && refusal.code !== 'WAIT')) return;
     const { code, evidence, message } = refusal;
     const level = code === 'WAIT' ? 'debug' : 'warn';
-    this.#deps.log[level]('connection-refused', { code, message, by, peer, address });
+    this.#deps.logger[level]('connection-refused', { code, message, by, peer, address });
     const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
@@ -615,7 +615,7 @@ export class ConnectionManager {
     const { id } = link.peer;
     this.#established.delete(id);
     this.#relay.onDisconnected(id);
-    this.#deps.log.info('link-down', { peer: id, why: ending.why });
+    this.#deps.logger.info('link-down', { peer: id, why: ending.why });
     this.#outbound.lost(link, ending);
   }
 

@@ -110,7 +110,7 @@ export class TestPeer {
       },
       features: options.features ?? OWN_FEATURES,
       frames: options.frames ?? new Map(),
-      log: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),
+      logger: createLogger({ level: 'debug', write: (line) => this.logged.push(line) }),
     });
   }
 

@@ -193,5 +193,5 @@ export interface ConnectionManagerDeps {
   readonly features: Features;
   /** Frame handlers by feature number. Frames of other features are ignored. */
   readonly frames: ReadonlyMap<number, FeatureFrameHandler>;
-  readonly log: Logger;
+  readonly logger: Logger;
 }

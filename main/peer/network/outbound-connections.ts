@@ -113,7 +113,7 @@ export class OutboundConnections {
     if (this.#owner.transport.gateway !== undefined) return;
     const seed = parseAddress(address);
     if (!seed.ok) {
-      this.#owner.options.log.warn('bad-seed', { address, why: seed.error });
+      this.#owner.options.logger.warn('bad-seed', { address, why: seed.error });
       return;
     }
     this.#seeds.push(seed.value);
@@ -200,7 +200,7 @@ export class OutboundConnections {
 
   /** The transport could not open a channel. */
   #unreached({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
-    this.#owner.options.log.debug('not-reached', { address: formatAddress(address), kind, why });
+    this.#owner.options.logger.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) {
       const found = kind === 'refused' ? 'gone' : kind === 'cut' ? 'cut' : 'unknown';
       this.#liveness.redialled(redial, found);

@@ -45,7 +45,7 @@ export interface NoteQuery {
 
 export type NotesDeps = Pick<
   HostParts,
-  'core' | 'detached' | 'history' | 'identity' | 'lifecycle' | 'log' | 'outbox'
+  'core' | 'detached' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox'
 >;
 
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
@@ -112,7 +112,7 @@ export class Notes {
       try {
         listener(note);
       } catch (error) {
-        this.#deps.log.warn('note-not-handled', { channel, why: String(error) });
+        this.#deps.logger.warn('note-not-handled', { channel, why: String(error) });
       }
     };
     const onMessage = (message: Message, seq: Seq | null): void => {

@@ -38,7 +38,7 @@ export interface Network {
     except?: ReadonlySet<number>,
   ) => Promise<number>;
   /** Starts local discovery. `changed` is called when the list of visible groups has changed. */
-  readonly openLocalDiscovery: (log: Logger, changed?: () => void) => LocalDiscovery;
+  readonly openLocalDiscovery: (logger: Logger, changed?: () => void) => LocalDiscovery;
   /** Sends a join request to a visible group, and resolves with an invite link. `shown` gets the number that both screens show. */
   readonly askToJoin: (
     place: Address,

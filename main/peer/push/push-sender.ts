@@ -42,7 +42,7 @@ export interface PushSenderDeps extends Pick<
   readonly history: PushRecordTrackerDeps['history'];
   readonly identity: Identity;
   readonly lifecycle: Pick<Lifecycle, 'isReadOnly' | 'timeouts'>;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** When this peer was opened, by the wall clock. */
   readonly startedAt: number;
   readonly transport: PushTransport | null;
@@ -73,13 +73,13 @@ export class PushSender implements Ringing {
 
   constructor(deps: PushSenderDeps, { roster, state, wake }: RingingHost) {
     const { data: mail, machine } = state;
-    const { identity, lifecycle, log, transport } = deps;
+    const { identity, lifecycle, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;
     this.#mail = mail;
     this.#isPageHidden = () => machine.pacing.isPageHidden;
     this.#wakeMailbox = wake;
-    this.#client = transport && new WebPushClient(transport, log);
+    this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
     this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
     this.joinPushes = createJoinPushes({

@@ -15,7 +15,7 @@ async function startGroup(presence?: PeerOptions['presence']) {
   onTestFinished(() => relay.close());
   // Each peer has a rate limit of its own.
   const relays = async () => {
-    const pool = createRelayPool({ allowed: [relay.url], log: SILENT });
+    const pool = createRelayPool({ allowed: [relay.url], logger: SILENT });
     pools.push(pool);
     return pool;
   };

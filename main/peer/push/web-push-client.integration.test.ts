@@ -21,10 +21,10 @@ async function setUp() {
     topic: 'lake',
     page: 'https://site.invalid/app/',
   };
-  const [transport, log] = [vi.fn(pushTransport()), { info: vi.fn() }];
-  const newClient = () => new WebPushClient(transport, log);
+  const [transport, logger] = [vi.fn(pushTransport()), { info: vi.fn() }];
+  const newClient = () => new WebPushClient(transport, logger);
   const aimedAt = (change: object) => ({ ...request, target: { ...target, ...change } });
-  return { service, request, aimedAt, transport, log, newClient, client: newClient() };
+  return { service, request, aimedAt, transport, logger, newClient, client: newClient() };
 }
 
 test('a push service accepts the signature, and the subscriber decrypts the largest payload', async () => {
@@ -50,10 +50,10 @@ test.each([
   [500, 'failed'],
   [307, 'failed'],
 ])('status %i means %s, after one request', async (status, outcome) => {
-  const { client, log, request, service } = await setUp();
+  const { client, logger, request, service } = await setUp();
   service.status = status;
   expect([await client.send([request]), service.statuses]).toEqual([[outcome], [status]]);
-  expect(log.info.mock.calls).toEqual([['push-not-sent', { outcome, status }]]);
+  expect(logger.info.mock.calls).toEqual([['push-not-sent', { outcome, status }]]);
 });
 
 test('an endpoint that this computer has not named is not contacted', async () => {

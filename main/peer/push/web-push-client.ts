@@ -45,15 +45,15 @@ const TOKEN_REFUSALS = new Set<PushStatus | undefined>([400, 401, 403]);
 
 export class WebPushClient {
   readonly #transport: PushTransport;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   /** All tokens expire at `#expiry`. */
   readonly #tokens = new Map<string, string>();
   #expiry = 0;
   #clockOffsetMs = 0;
 
-  constructor(transport: PushTransport, log: Logger) {
+  constructor(transport: PushTransport, logger: Logger) {
     this.#transport = transport;
-    this.#log = log;
+    this.#logger = logger;
   }
 
   /** One outcome for each request. Never rejects. */
@@ -73,7 +73,7 @@ export class WebPushClient {
       batches.push(this.#sendBatch(requests.slice(at, at + PUSHES_MAX)));
     return (await Promise.all(batches)).flat().map((status) => {
       const outcome = outcomeOf(status);
-      if (outcome !== 'sent') this.#log.info('push-not-sent', { outcome, status });
+      if (outcome !== 'sent') this.#logger.info('push-not-sent', { outcome, status });
       return outcome;
     });
   }

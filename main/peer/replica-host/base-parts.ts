@@ -17,7 +17,7 @@ export interface BaseParts {
   readonly core: CoreRunner;
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly metadata: MetadataStore;
   /** Distinguishes this process from others with the same identity. */
   readonly nonce: number;

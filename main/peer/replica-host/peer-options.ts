@@ -119,7 +119,7 @@ export interface PeerOptions {
   readonly pushTransport?: PushTransport | null;
   /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
   readonly webRtc?: WebRtcOptions | null;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
   /** Typing indicators and read receipts. A headless peer has none. */

@@ -51,7 +51,7 @@ async function contentsOf(name: string) {
       name: null,
       createTransport: atStoredPorts(),
       inviteStore: { put: () => Promise.resolve(ok(null)), newest: () => Promise.resolve([]) },
-      log: createLogger({ level: 'silent' }),
+      logger: createLogger({ level: 'silent' }),
     },
     () => undefined,
   );

@@ -29,7 +29,7 @@ export interface ViewOptions extends ViewSource {
 
 /** All views of the app. */
 export class ViewClient {
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #port: ViewPort;
   readonly #open = new Map<number, ViewOptions>();
   readonly #answers = new Map<number, (answer: never) => void>();
@@ -37,8 +37,8 @@ export class ViewClient {
   #numbers = 0;
 
   /** Starts the server at once, so that it loads while the logs are being opened. */
-  constructor(log: Logger) {
-    this.#log = log;
+  constructor(logger: Logger) {
+    this.#logger = logger;
     this.#port = workers.startViews();
     this.#port.listen((reply) => this.#onReply(reply));
   }
@@ -97,7 +97,7 @@ export class ViewClient {
         options.onChange(reply.change);
         return;
       case 'rebuilds':
-        this.#log.warn('view-rebuilt', { folder: options.folder, why: reply.why });
+        this.#logger.warn('view-rebuilt', { folder: options.folder, why: reply.why });
         return;
       case 'failed':
         options.onFailed(reply.error);

@@ -18,12 +18,12 @@ import {
   encodeDiscoveryMessage,
 } from './service-records.ts';
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const opened: MdnsDiscovery[] = [];
 
 /** A machine on loopback, or with this address in a fake network. */
 function open(air?: FakeMulticastNetwork, host = ''): MdnsDiscovery {
-  const options = { log, broadcast: '127.255.255.255', changed: () => undefined };
+  const options = { logger, broadcast: '127.255.255.255', changed: () => undefined };
   const nearby = new MdnsDiscovery(options, air?.opener(host));
   opened.push(nearby);
   return nearby;

@@ -47,7 +47,7 @@ const FIRST_MS = 100;
 const [REPEAT_MS, REPEAT_MS_MAX] = [1_000, 3_600_000];
 
 interface MdnsDiscoveryOptions {
-  readonly log: Logger;
+  readonly logger: Logger;
   /** See {@link MdnsSocket}. */
   readonly broadcast: string | null;
   /** The list of visible groups has changed. */
@@ -112,7 +112,7 @@ export class MdnsDiscovery implements LocalDiscovery {
         accepted: (channel) => void answerInviteRequest(channel, decide),
         found: () => undefined,
         moved: () => undefined,
-        failed: (why) => this.#options.log.warn('nearby-failed', { why }),
+        failed: (why) => this.#options.logger.warn('nearby-failed', { why }),
       },
     );
     if (!listening.ok) throw listening.error;
@@ -204,6 +204,6 @@ export class MdnsDiscovery implements LocalDiscovery {
 }
 
 /** LOCKSTEP_NEARBY is a broadcast address in place of mDNS, for tests that stay on one computer. */
-export function openMdnsDiscovery(log: Logger, changed = (): void => undefined): MdnsDiscovery {
-  return new MdnsDiscovery({ log, broadcast: process.env['LOCKSTEP_NEARBY'] ?? null, changed });
+export function openMdnsDiscovery(logger: Logger, changed = (): void => undefined): MdnsDiscovery {
+  return new MdnsDiscovery({ logger, broadcast: process.env['LOCKSTEP_NEARBY'] ?? null, changed });
 }

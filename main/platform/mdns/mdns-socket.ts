@@ -42,7 +42,7 @@ export interface MulticastSocket {
 }
 
 interface MdnsSocketOptions {
-  readonly log: Logger;
+  readonly logger: Logger;
   /** A broadcast address in place of mDNS, for tests that stay on this computer. */
   readonly broadcast: string | null;
 }
@@ -76,9 +76,9 @@ export class MdnsSocket implements MulticastSocket {
     const socket = this.#socket;
     if (socket === null) return;
     if (to === undefined) this.#join(socket);
-    const { broadcast, log } = this.#options;
+    const { broadcast, logger } = this.#options;
     const failed = (error: Error | null): void => {
-      if (error !== null) log.debug('nearby-not-said', { why: error.message });
+      if (error !== null) logger.debug('nearby-not-said', { why: error.message });
     };
     for (const network of this.#networks) {
       if (to !== undefined && !isIn(network, to)) continue;
@@ -123,7 +123,7 @@ export class MdnsSocket implements MulticastSocket {
     if (this.#socket !== socket) return;
     this.#socket = null;
     socket.close();
-    if (why !== this.#failure) this.#options.log.warn('nearby-failed', { why });
+    if (why !== this.#failure) this.#options.logger.warn('nearby-failed', { why });
     this.#failure = why;
     this.#retry = setTimeout(() => this.#open(), RETRY_MS);
   }

@@ -15,8 +15,8 @@ let app: MdnsDiscovery;
 let other: MulticastDns;
 
 beforeEach(async () => {
-  const log = createLogger({ level: 'silent' });
-  app = new MdnsDiscovery({ log, broadcast, changed: () => undefined });
+  const logger = createLogger({ level: 'silent' });
+  app = new MdnsDiscovery({ logger, broadcast, changed: () => undefined });
   const socket = createSocket({ type: 'udp4', reuseAddr: true });
   other = openOther({ ip: broadcast, multicast: false, socket });
   await once(socket, 'listening');

@@ -19,7 +19,7 @@ import { startBrowserPeer } from './testing/browser-peers.ts';
 test('two browsers share texts and a file through the host, and return with it', async () => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'index.html'), '');
-  const pages = new PageHost({ folder, publicOrigin: null, log: SILENT });
+  const pages = new PageHost({ folder, publicOrigin: null, logger: SILENT });
   const port = await pages.start({ host: '127.0.0.1', port: 0 });
   onTestFinished(() => pages.close());
   const server = { host: '127.0.0.1', port: port.ok ? port.value : 0 };

@@ -11,7 +11,7 @@ export interface PageHostOptions {
   readonly folder: string;
   /** The origin of a proxy in front of the server; null without one. */
   readonly publicOrigin: string | null;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export interface PageHostFailure {
@@ -40,11 +40,11 @@ export class PageHost {
 
   /** Resolves with the port. Call it again only after a failure. */
   async start(at: Address): Promise<Result<number, PageHostFailure>> {
-    const { folder, log, publicOrigin } = this.#options;
+    const { folder, logger, publicOrigin } = this.#options;
     const files = await (await import('./page-files.ts')).listPageFiles(folder);
     if (files === null) return err({ kind: 'no-page', why: `${folder} has no page` });
     const { accepted, enter } = this.#listener;
-    const failed = (why: string): void => log.error('page-server-failed', { why });
+    const failed = (why: string): void => logger.error('page-server-failed', { why });
     const { PageServer } = await import('./page-server.ts');
     const server = new PageServer({ at, files, publicOrigin, owner: { accepted, enter, failed } });
     const port = await server.listen();
@@ -53,7 +53,7 @@ export class PageHost {
       return err({ kind, why: port.error.message });
     }
     this.#running = { server, at: { host: at.host, port: port.value } };
-    log.info('pages-served', { url: this.url });
+    logger.info('pages-served', { url: this.url });
     return ok(port.value);
   }
 

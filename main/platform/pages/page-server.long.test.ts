@@ -19,7 +19,7 @@ import { pageTransport } from './testing/page-transport.ts';
 
 const HOST = '127.0.0.1';
 const SCRIPT = 'console.log(1);'.repeat(1_000);
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const root = mkdtempSync(join(tmpdir(), 'lockstep-pages-'));
 const folder = join(root, 'web');
 mkdirSync(join(folder, 'assets'), { recursive: true });
@@ -29,7 +29,7 @@ for (const name of ['index.html', 'assets/a.js', 'assets/a.js.map', '.hidden.js'
 afterAll(() => rmSync(root, { recursive: true }));
 
 async function serve(publicOrigin: string | null = null) {
-  const pages = new PageHost({ folder, publicOrigin, log });
+  const pages = new PageHost({ folder, publicOrigin, logger });
   const port = await pages.start({ host: HOST, port: 0 });
   if (!port.ok) throw new Error(port.error.why);
   onTestFinished(() => pages.close());
@@ -243,7 +243,7 @@ describe('the page server', () => {
   test('says why it cannot start', async () => {
     const { port } = await serve();
     const start = (from: string) =>
-      new PageHost({ folder: from, publicOrigin: null, log }).start({ host: HOST, port });
+      new PageHost({ folder: from, publicOrigin: null, logger }).start({ host: HOST, port });
     expect(await start(folder)).toMatchObject({ error: { kind: 'port-in-use' } });
     expect(await start(join(root, 'none'))).toMatchObject({ error: { kind: 'no-page' } });
   });

@@ -44,7 +44,7 @@ export const forkHostProcess: StartHostProcess = (program, args, { onEvent, onEx
 export function answerWebRtc(
   stunServers: readonly string[] | null,
   start: StartHostProcess,
-  log: Logger,
+  logger: Logger,
 ): WebRtcOptions | null {
   if (stunServers === null) return null;
   // The entry file is beside this module: as source in development, and as a bundle in dist.
@@ -56,7 +56,7 @@ export function answerWebRtc(
       host = null;
       clearInterval(idleCheck);
       started.kill();
-      if (connections.size > 0) log.warn('webrtc-process-ended', { lost: connections.size });
+      if (connections.size > 0) logger.warn('webrtc-process-ended', { lost: connections.size });
       connections.hostLost();
     };
     const started = start(fileURLToPath(new URL(file, import.meta.url)), stunServers, {

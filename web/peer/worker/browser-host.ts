@@ -74,7 +74,7 @@ const NO_DISCOVERY = {
 };
 
 export class BrowserHost {
-  readonly #log = consoleLogger();
+  readonly #logger = consoleLogger();
   readonly #post: (message: WorkerMessage) => void;
   readonly #store: SettingsStore;
   readonly #manager: GroupManager;
@@ -100,7 +100,7 @@ export class BrowserHost {
     post: (message: WorkerMessage) => void,
   ) {
     this.#post = post;
-    const store = openSettingsStore('/data', this.#log);
+    const store = openSettingsStore('/data', this.#logger);
     store.shortenWriteDelay();
     this.#store = store;
     storage.tree.onUnsaved = () =>
@@ -122,7 +122,7 @@ export class BrowserHost {
       candidates: facts.relays,
       fileServers: { allowed, candidates: facts.fileServers, isMetered },
       folder: store.folder,
-      log: this.#log,
+      logger: this.#logger,
     });
     const { manager, peers, user } = this.#openGroups(storage, quota, facts);
     [this.#manager, this.#user] = [manager, user];
@@ -223,7 +223,7 @@ export class BrowserHost {
     if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
       this.#suspender.trackUse();
     if (question.kind === 'request') {
-      const answer = await answerRequest(question, this.#handlers, this.#log);
+      const answer = await answerRequest(question, this.#handlers, this.#logger);
       this.#lastScreen.invalidate();
       if (question.name === 'getSnapshot') this.#onSnapshot();
       return answer;
@@ -271,7 +271,7 @@ export class BrowserHost {
   ): Pick<WindowSessionDeps, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
-    const [store, log, mailbox] = [this.#store, this.#log, this.#mailbox];
+    const [store, logger, mailbox] = [this.#store, this.#logger, this.#mailbox];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     const relaySupply = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
@@ -316,12 +316,12 @@ export class BrowserHost {
         this.#post({ kind: 'notify', body, group, message, title }),
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
-    const views = new ViewClient(log);
+    const views = new ViewClient(logger);
     const manager = new GroupManager({
       openPeerHandle,
       views,
       store,
-      log,
+      logger,
       notifier,
       site: () => site,
       forgetInvite,
@@ -331,7 +331,7 @@ export class BrowserHost {
       manager,
       store,
       openPeerHandle,
-      log,
+      logger,
       site: () => site,
       notifier,
       pages: null,

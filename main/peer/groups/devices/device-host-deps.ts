@@ -18,7 +18,7 @@ export interface DeviceHostDeps {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
   readonly openPeerHandle: PeerOpener<PeerHandle>;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly kind: DeviceKind;
   /** This device's name until the user chooses one. */
   readonly defaultName: string;

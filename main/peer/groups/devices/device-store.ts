@@ -98,12 +98,12 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   constructor(
     settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
     self: LocalDevice,
-    log: Logger,
+    logger: Logger,
   ) {
     const { damage, folder } = settings;
     const empty = freshDeviceState(self);
     const cautious = (): DeviceState => ({ ...empty, withheld: settings.refs() });
-    const file = { folder, name: DEVICES_FILE, schema: stateSchema, log };
+    const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger };
     super({ ...file, empty, savesEmpty: true, cautious, damage });
   }
 

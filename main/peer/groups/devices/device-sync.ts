@@ -32,13 +32,13 @@ export class DeviceSync {
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceDeps, retirement: Retirement) {
-    const { deviceStore, log, store } = deps;
+    const { deviceStore, logger, store } = deps;
     this.#deps = deps;
     this.#retirement = retirement;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcile(),
       turnMs: TASK_MAX_MS,
-      log,
+      logger,
     });
     this.#notes = new NoteBus({
       channel: 'devices',
@@ -54,7 +54,7 @@ export class DeviceSync {
         deviceStore.save();
       },
       handle: ({ group }, note) => this.#onNote(group.ref, note),
-      log,
+      logger,
     });
   }
 

@@ -29,8 +29,8 @@ export class LinkedDevices {
   readonly #pairing: Pairing;
 
   constructor(options: DeviceHostDeps) {
-    const { defaultName, host = ALL_INTERFACES, log, store } = options;
-    this.#store = new DeviceStore(store, newSelf(options, defaultName), log);
+    const { defaultName, host = ALL_INTERFACES, logger, store } = options;
+    this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#store };
     this.#deps = { ...base, memberships: new Memberships(base) };
     this.#retirement = new Retirement(this.#deps);

@@ -68,12 +68,12 @@ export class Pairing {
       const peer = this.#peer;
       this.#peer = null;
       await peer?.leave();
-      await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.log);
+      await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.logger);
     }));
   }
 
   async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
-    const { host, log, openPeerHandle, store } = this.#deps;
+    const { host, logger, openPeerHandle, store } = this.#deps;
     const { anywhere, invite, onEvent, onNote } = options;
     const id = invite === null ? FOUNDER_ID : randomJoinerId();
     const opened = await openPeerHandle(
@@ -88,7 +88,7 @@ export class Pairing {
         code: null,
         anywhere,
         inviteStore: NO_INVITES,
-        log,
+        logger,
       },
       (event) => {
         if (options === this.#current) onEvent(event);

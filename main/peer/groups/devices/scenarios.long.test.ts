@@ -280,7 +280,7 @@ describe('linking', () => {
     const urls = relays.map(({ url }) => url);
     const [laptop, desktop] = await Promise.all(
       ['Laptop', 'Desktop'].map((name) => {
-        const pool = createRelayPool({ allowed: urls, log: SILENT });
+        const pool = createRelayPool({ allowed: urls, logger: SILENT });
         onTestFinished(() => pool.close());
         const mailbox = { relays: () => Promise.resolve(pool) };
         return TestApp.open(name, { mailbox, createTransport: deafTransport });

@@ -25,7 +25,7 @@ export class DirectInbox {
   readonly #store: DirectStore;
   readonly #finder: () => ChatFinder;
 
-  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, log: Logger) {
+  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, logger: Logger) {
     [this.#store, this.#finder] = [store, finder];
     this.notes = new NoteBus({
       channel: 'direct',
@@ -38,7 +38,7 @@ export class DirectInbox {
       },
       handle: (via, note) => this.#onNote(via, note),
       onNews: onChange,
-      log,
+      logger,
     });
   }
 

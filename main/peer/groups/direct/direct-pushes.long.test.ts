@@ -14,7 +14,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   onTestFinished(() => relay.close());
   const open = (name: string) =>
     TestApp.open(name, {
-      mailbox: new RelaySupply({ allowed: [relay.url], candidates: [], log: SILENT }),
+      mailbox: new RelaySupply({ allowed: [relay.url], candidates: [], logger: SILENT }),
     });
   const [ada, ...pages] = await Promise.all(
     ['Ada', 'Invited', 'Ignored', 'Muted', 'Accepted', 'Answered'].map(open),

@@ -66,7 +66,7 @@ export interface DirectServiceDeps {
     readonly isServing: (group: GroupRef) => boolean;
     readonly serve: (group: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 type Outcome = Result<null, PeerError>;
@@ -86,18 +86,18 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#store = new DirectStore(deps.settings, deps.log);
+    this.#store = new DirectStore(deps.settings, deps.logger);
     this.#inbox = new DirectInbox(
       this.#store,
       () => this.#finder(),
       () => this.reconcile(),
-      deps.log,
+      deps.logger,
     );
     this.#pushes = new DirectPushes(deps.settings);
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => this.#store.save(),
-      log: deps.log,
+      logger: deps.logger,
     });
     const stored = Object.values(this.#store.data.inboxes).flatMap((one) => one.invitations);
     this.#notifiedChats = new Set(stored.map(({ chat }) => chat));

@@ -67,7 +67,7 @@ type DirectState = v.InferOutput<typeof schema>;
 
 /** If the file is lost, the invitations are read from the groups' logs again. */
 export class DirectStore extends JsonDocument<DirectState> {
-  constructor(settings: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, log: Logger) {
+  constructor(settings: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
     const { damage, folder } = settings;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const cautious = (): DirectState => {
@@ -76,7 +76,7 @@ export class DirectStore extends JsonDocument<DirectState> {
         .map(({ group }): [string, Inbox] => [group, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
-    super({ folder, name: 'direct.json', schema, empty, cautious, damage, log });
+    super({ folder, name: 'direct.json', schema, empty, cautious, damage, logger });
   }
 
   inboxOf(group: string): Inbox {

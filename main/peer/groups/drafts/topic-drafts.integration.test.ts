@@ -13,7 +13,7 @@ import { createGroupFixture } from '../testing/group-fixture.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
 import type { WindowSession } from '../window/window-session.ts';
 
-const log = createLogger({ level: 'silent' });
+const logger = createLogger({ level: 'silent' });
 const group = 'club';
 const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
 const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
@@ -71,7 +71,7 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   node = new FakePeer();
   node.early = [ready];
   node.status = (commit) => ({ ...statusAt(commit), topics });
-  store = openSettingsStore(root, log);
+  store = openSettingsStore(root, logger);
   ({ manager, windowSession } = createGroupFixture(node.open, store));
   await manager.openAll();
   await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');

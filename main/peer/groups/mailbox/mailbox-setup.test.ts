@@ -19,7 +19,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const supply = new RelaySupply({
     candidates: 'abcdefg'.split('').map(url),
     allowed: [],
-    log: SILENT,
+    logger: SILENT,
     fileServers: { allowed: [], candidates: 'pqrst'.split('').map(server) },
   });
   // File servers are slow: they answer only when the timers run.
@@ -43,7 +43,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const record = {};
   const mailbox = new MailboxSetup('group', {
     supply,
-    log: SILENT,
+    logger: SILENT,
     onCardChanged: () => {},
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
     peer: () => ({

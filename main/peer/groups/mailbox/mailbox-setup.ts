@@ -26,7 +26,7 @@ export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
   readonly supply: Supply | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The group's peer, also while it is joining. */
   readonly peer: () => PeerHandle | null;
   /** The group's card may have changed. */
@@ -124,7 +124,7 @@ export class MailboxSetup implements MailboxHandlers {
    * replaced: the group may want no public one.
    */
   async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
-    const { log, peer, store, supply } = this.#deps;
+    const { logger, peer, store, supply } = this.#deps;
     if (supply === null) return;
     const suspects = relays.filter(
       ({ detail, state, url }) => isRelayAtFault(state, detail) && supply.isCandidate(url),
@@ -152,7 +152,7 @@ export class MailboxSetup implements MailboxHandlers {
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
     const chosen = await this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: next }));
-    log.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
+    logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
   get #status(): PeerStatus['mailbox'] {

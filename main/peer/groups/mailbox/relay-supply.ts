@@ -12,7 +12,7 @@ export interface RelaySupplyOptions {
   readonly candidates: readonly string[];
   /** URLs from this computer's own options, which need not be public. */
   readonly allowed: readonly string[] | RegExp;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** For what the pool remembers across restarts. */
   readonly folder?: string;
   readonly fileServers?: FileServerSupplyOptions;

@@ -37,7 +37,7 @@ import type { Prefill } from './onboarding-defaults.ts';
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
-  readonly log: Logger;
+  readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
   /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
   readonly createOpenGroup: (
@@ -227,7 +227,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { earlyMessages, store, log, openPeerHandle, presence } = this.#deps;
+    const { earlyMessages, store, logger, openPeerHandle, presence } = this.#deps;
     const data = store.folderOf(this.#ref);
     const opened = await openPeerHandle(
       {
@@ -236,7 +236,7 @@ export class GroupOpener {
         anywhere,
         groupName,
         ...peerOptionsOf(route),
-        log,
+        logger,
         presence,
         staysReadable: true,
         ...(route.kind === 'invite' && { early: earlyMessages }),
@@ -332,7 +332,7 @@ export class GroupOpener {
    */
   async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
     const { openGroup, params, peer } = attempt;
-    this.#deps.log.info('another-id', { id: params.profile.id });
+    this.#deps.logger.info('another-id', { id: params.profile.id });
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
     if (this.#attempt !== attempt) return ok(null);
     const profile = { ...params.profile, id, name: null };
@@ -345,7 +345,7 @@ export class GroupOpener {
     const isCurrent = this.#attempt === attempt;
     const isStored = this.#stored() !== null;
     if (isCurrent) {
-      this.#deps.log.error('group-ended', { code: error.code, message: error.message });
+      this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
       this.#attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
@@ -416,7 +416,7 @@ export class GroupOpener {
       ref: this.#ref,
       group: origin,
     });
-    this.#deps.log.info('group-open', { group: origin, id, port });
+    this.#deps.logger.info('group-open', { group: origin, id, port });
     const hasWaited =
       stored === null && this.#phase.kind === 'joining' && attempt.params.route.kind !== 'device';
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
@@ -439,9 +439,10 @@ export class GroupOpener {
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
   async #discard({ openGroup, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
-    const { store, log } = this.#deps;
+    const { store, logger } = this.#deps;
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
-    if (this.#stored() === null && !keepsFolder) await removeFolder(store.folderOf(this.#ref), log);
+    if (this.#stored() === null && !keepsFolder)
+      await removeFolder(store.folderOf(this.#ref), logger);
   }
 }
 

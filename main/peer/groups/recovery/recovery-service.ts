@@ -29,7 +29,7 @@ export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
   readonly devices: Pick<OwnDevices, 'joinGroups' | 'linked' | 'withholdGroups'>;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export class RecoveryService {
@@ -44,7 +44,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = openRecoveryStore(deps.settings, deps.log);
+    const store = openRecoveryStore(deps.settings, deps.logger);
     [this.#deps, this.#store] = [deps, store];
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
@@ -52,7 +52,7 @@ export class RecoveryService {
         store.save();
         this.#updateView();
       },
-      log: deps.log,
+      logger: deps.logger,
     });
     this.#maker = lazy(
       async () => new (await import('./file-maker.ts')).FileMaker(store, deps.devices),

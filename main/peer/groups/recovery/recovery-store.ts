@@ -52,7 +52,7 @@ export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export function openRecoveryStore(
   settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
-  log: Logger,
+  logger: Logger,
 ): RecoveryStore {
   const { damage, folder } = settings;
   const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
@@ -62,7 +62,7 @@ export function openRecoveryStore(
     schema,
     empty,
     damage,
-    log,
+    logger,
     cautious: () => ({ ...empty, withheld: settings.refs() }),
   });
 }

@@ -33,7 +33,7 @@ export function createGroupFixture(
     views: localViews,
     store,
     site: () => null,
-    log: createLogger({ level: 'silent' }),
+    logger: createLogger({ level: 'silent' }),
     forgetInvite: later,
     notifier: {
       close: nothing,
@@ -53,7 +53,7 @@ export function createGroupFixture(
     defaultName: 'Test',
     site: () => null,
     pages: null,
-    log: createLogger({ level: 'silent' }),
+    logger: createLogger({ level: 'silent' }),
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { onChatInvitation: nothing },

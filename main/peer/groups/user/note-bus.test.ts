@@ -30,7 +30,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
       heard.push(seq);
       return handle(seq);
     },
-    log: SILENT,
+    logger: SILENT,
   });
   return { cursor, heard, notes, listen: () => bus.listen([{ group, id: 'id', peer, status }]) };
 }

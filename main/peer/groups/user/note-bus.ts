@@ -35,7 +35,7 @@ export interface NoteBusDeps<Content> {
   readonly handle: (via: OpenGroupSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after a note that has arrived since its group was opened. */
   readonly onNews?: () => void;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 interface Subscription {
@@ -106,13 +106,13 @@ export class NoteBus<Content> {
 
   /** A note that causes an error must not hide those after it. */
   #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
-    const { channel, handle, log, schema } = this.#deps;
+    const { channel, handle, logger, schema } = this.#deps;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';
     try {
       return via === null ? 'later' : handle(via, { ...note, content });
     } catch (error) {
-      log.warn('note-not-handled', { channel, why: String(error) });
+      logger.warn('note-not-handled', { channel, why: String(error) });
       return 'done';
     }
   }

@@ -27,9 +27,9 @@ export class OnDemand<Service> {
   }
 
   /** Loads the service for background work that will be retried. Null if its code can't be fetched. */
-  tryLoad(log: Logger): Promise<Service | null> {
+  tryLoad(logger: Logger): Promise<Service | null> {
     return this.load().catch((error: unknown) => {
-      log.info('service-not-loaded', { why: String(error) });
+      logger.info('service-not-loaded', { why: String(error) });
       return null;
     });
   }

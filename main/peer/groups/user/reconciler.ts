@@ -9,7 +9,7 @@ export interface ReconcilerDeps {
   readonly save?: () => void;
   /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
   readonly turnMs?: number;
-  readonly log: Logger;
+  readonly logger: Logger;
 }
 
 export class Reconciler {
@@ -28,7 +28,9 @@ export class Reconciler {
     this.#enqueue(() => {
       this.#isQueued = false;
       return this.#deps.reconcile();
-    }).catch((error: unknown) => this.#deps.log.error('reconcile-failed', { why: String(error) }));
+    }).catch((error: unknown) =>
+      this.#deps.logger.error('reconcile-failed', { why: String(error) }),
+    );
   }
 
   /** Queues a command, and a reconciliation after it. */

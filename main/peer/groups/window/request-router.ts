@@ -62,18 +62,18 @@ const ROUTES: readonly Route[] = [
 export async function answerRequest(
   { name, args }: { readonly name: RequestName; readonly args: unknown },
   handlers: RequestHandlers,
-  log: Logger,
+  logger: Logger,
 ): Promise<unknown> {
   const checked = ipc.checkArgs(name, args);
   if (!checked.ok) {
-    log.error('request-refused', { name, reason: checked.error });
+    logger.error('request-refused', { name, reason: checked.error });
     throw new Error(t.errors.internal);
   }
   try {
     const route = ROUTES.find(({ table }) => Object.hasOwn(table, name));
     return await must(route, 'every request has a route').answer(handlers, name, checked.value);
   } catch (error) {
-    log.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
+    logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
     throw new Error(t.errors.internal, { cause: error });
   }
 }

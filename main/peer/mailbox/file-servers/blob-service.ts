@@ -36,7 +36,7 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 
 export interface BlobServiceDeps
   extends
-    Pick<FileSenderDeps, 'history' | 'log' | 'outbox' | 'roster' | 'state'>,
+    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'roster' | 'state'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
     Pick<HostParts, 'directories' | 'files' | 'identity'> {
@@ -75,11 +75,11 @@ export class BlobService implements FileMailer {
   #isClosed = false;
 
   constructor(deps: BlobServiceDeps) {
-    const { directories, folder, group, identity, log, options, roster, state } = deps;
+    const { directories, folder, group, identity, logger, options, roster, state } = deps;
     const { allowed = [], isMetered } = options?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
-      log,
+      logger,
       roster,
       state,
       client: new BlossomClient(allowed, identity.privateKey),

@@ -209,7 +209,7 @@ export class HistorySender {
 
   /** Each part is sealed once and spooled: a deletion may change the entries, and a nonce must not seal two contents. */
   async #seal(to: readonly PeerKey[]): Promise<boolean> {
-    const { composer, isClosed, log, spool, state, store } = this.#deps;
+    const { composer, isClosed, logger, spool, state, store } = this.#deps;
     const checkpoint = await this.#checkpoint();
     let from = Math.min(...to.map((one) => this.#commitOf(one))) + 1;
     if (checkpoint === null || from > checkpoint.seq) return false;
@@ -228,7 +228,7 @@ export class HistorySender {
     const { blobs } = state.data;
     const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
     for (const one of to) deviceStateIn(blobs, one).offeredAt = wallNow();
-    if (from <= seq) log.info('history-too-large', { seq });
+    if (from <= seq) logger.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
     state.scheduleSave();
     return true;

@@ -9,7 +9,7 @@ const RETRY_MS = 5_000;
 const RETRY_MS_MAX = 10 * 60_000;
 
 export interface JobPoolOwner {
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The owner should offer its due jobs again within this time. */
   readonly wakeWithin: (ms: number) => void;
 }
@@ -49,7 +49,7 @@ export class JobPool {
    * describes what the job depends on: a changed value ends the backoff.
    */
   offer(key: string, inputs: string, job: () => Promise<boolean>): void {
-    const { log, wakeWithin } = this.#owner;
+    const { logger, wakeWithin } = this.#owner;
     const isFull = this.#foreground.size >= FOREGROUND_MAX || this.#running.size >= RUNNING_MAX;
     if (isFull || this.#running.has(key)) return;
     if (this.#failed.get(key)?.inputs !== inputs) this.#failed.delete(key);
@@ -58,7 +58,7 @@ export class JobPool {
     const run = async (): Promise<void> => {
       // A job throws if the disk is full, for example.
       const isDone = await job().catch((error: unknown) =>
-        log.warn('transfer-failed', { why: String(error) }),
+        logger.warn('transfer-failed', { why: String(error) }),
       );
       const backoffMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** count);
       if (isDone === true) this.#failed.delete(key);

@@ -4,10 +4,10 @@ import { independentRelay } from '../../../platform/test-relay/testing/independe
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { createRelayPool } from './pool.ts';
-import { authorOf, listen, post, silentLog, textItem } from './testing/clients.ts';
+import { authorOf, listen, post, silentLogger, textItem } from './testing/clients.ts';
 
 function poolOf(allowed) {
-  const pool = createRelayPool({ allowed, log: silentLog });
+  const pool = createRelayPool({ allowed, logger: silentLogger });
   onTestFinished(() => pool.close());
   return pool;
 }

@@ -7,7 +7,7 @@ import { chooseWorkingRelays } from '../choose-relays.ts';
 import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
-import { ada, authorOf, listen, post, silentLog, textItem } from './testing/clients.ts';
+import { ada, authorOf, listen, post, silentLogger, textItem } from './testing/clients.ts';
 import { fakeRelays } from './testing/fake-relays.ts';
 
 const checks = vi.hoisted(() => ({ count: 0 }));
@@ -39,7 +39,7 @@ afterEach(() => void vi.useRealTimers());
 function setUp(...faults) {
   const { relays, urls, webSockets } = fakeRelays(faults);
   const newPool = (options = {}) => {
-    const pool = createRelayPool({ allowed: [], log: silentLog, webSockets, ...options });
+    const pool = createRelayPool({ allowed: [], logger: silentLogger, webSockets, ...options });
     onTestFinished(() => pool.close());
     return pool;
   };

@@ -30,7 +30,7 @@ import { WriteLimiter } from './write-limiter.ts';
 export interface RelayPoolOptions {
   /** URLs from this computer's own options, or a pattern for them. Any other must be `wss://`, and lead to public addresses only. */
   readonly allowed: readonly string[] | RegExp;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The folder in which to persist which relays have rate-limited this client. */
   readonly folder?: string | null;
   readonly webSockets?: WebSockets;
@@ -52,7 +52,7 @@ export function createRelayPool(options: RelayPoolOptions): Relays {
 
 class RelayPool implements Relays {
   readonly #isAllowed: (url: string) => boolean;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #webSockets: WebSockets;
   readonly #relays = new Map<string, Relay>();
   /** Keyed by host and port, so that equivalent URLs share one rate limit. */
@@ -66,11 +66,16 @@ class RelayPool implements Relays {
   readonly #subscriptions = new Set<RelaySubscription>();
   #isClosed = false;
 
-  constructor({ allowed, folder = null, log, webSockets = platformWebSockets }: RelayPoolOptions) {
+  constructor({
+    allowed,
+    folder = null,
+    logger,
+    webSockets = platformWebSockets,
+  }: RelayPoolOptions) {
     this.#isAllowed = (url) =>
       allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
-    this.#log = log;
-    this.#strict = new RateLimitedServers(folder, log);
+    this.#logger = logger;
+    this.#strict = new RateLimitedServers(folder, logger);
     this.#webSockets = webSockets;
   }
 
@@ -153,7 +158,7 @@ class RelayPool implements Relays {
         ? null
         : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget(), frames },
       limiter,
-      log: this.#log,
+      logger: this.#logger,
       changed: () => {
         relay.reader.refreshSoon();
         this.#posts.dispatchSoon();

@@ -12,13 +12,13 @@ const SCHEMA = v.array(v.tuple([v.string(), v.number()]));
 
 export class RateLimitedServers {
   readonly #folder: string | null;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   #refusedAt = new Map<string, number>();
 
   /** Without a folder, nothing outlasts the process. */
-  constructor(folder: string | null, log: Logger) {
+  constructor(folder: string | null, logger: Logger) {
     this.#folder = folder;
-    this.#log = log;
+    this.#logger = logger;
     this.#withFile((path) => {
       this.#refusedAt = new Map(v.parse(SCHEMA, JSON.parse(files.documents.read(path) ?? '[]')));
     });
@@ -39,7 +39,7 @@ export class RateLimitedServers {
     try {
       if (this.#folder !== null) use(files.join(this.#folder, FILE));
     } catch (error) {
-      this.#log.info('relay-limits-lost', { why: (error as Error).message });
+      this.#logger.info('relay-limits-lost', { why: (error as Error).message });
     }
   }
 }

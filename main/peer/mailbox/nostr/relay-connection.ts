@@ -19,7 +19,7 @@ export interface ConnectionParts {
   /** Null if the URL is forbidden by its syntax alone, such as its scheme. */
   readonly endpoint: RelayEndpoint | null;
   readonly limiter: WriteLimiter;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The session or the status may have changed. */
   readonly changed: () => void;
 }
@@ -30,7 +30,7 @@ export class RelayConnection {
   readonly limiter: WriteLimiter;
   /** The last event that was read back from the relay. */
   lastStored: string | null = null;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   readonly #changed: () => void;
   readonly #reconnect = new Alarm(() => this.#connect());
   #state: Exclude<RelayState, WriteFault['state']>;
@@ -42,11 +42,11 @@ export class RelayConnection {
   #wasAbusive = false;
   #isClosed = false;
 
-  constructor(url: string, { changed, endpoint, limiter, log }: ConnectionParts) {
+  constructor(url: string, { changed, endpoint, limiter, logger }: ConnectionParts) {
     this.url = url;
     this.endpoint = endpoint;
     this.limiter = limiter;
-    this.#log = log;
+    this.#logger = logger;
     this.#changed = changed;
     this.#state = endpoint === null ? 'forbidden' : 'connecting';
   }
@@ -98,7 +98,7 @@ export class RelayConnection {
   }
 
   reportWrite(fault: WriteFault | null): void {
-    if (fault !== null) this.#log.info('relay-write-failed', { relay: this.url, ...fault });
+    if (fault !== null) this.#logger.info('relay-write-failed', { relay: this.url, ...fault });
     this.limiter.report(fault);
     this.#changed();
   }
@@ -135,7 +135,7 @@ export class RelayConnection {
     if (cause === 'closed') {
       if (this.#state === 'ok') this.#state = 'connecting';
     } else {
-      this.#log.debug('relay-lost', { relay: this.url, cause });
+      this.#logger.debug('relay-lost', { relay: this.url, cause });
       this.#state = cause === 'forbidden' ? 'forbidden' : 'unreachable';
       this.#backOff(cause);
       this.#connect();

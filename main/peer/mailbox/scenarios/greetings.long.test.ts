@@ -143,7 +143,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
   const ada = world.person(9, 'Ada');
   const [first, second] = [await inviteOf(ada), await inviteOf(ada)];
   const allowed = world.relays.map(({ url }) => url);
-  const mailbox = new RelaySupply({ allowed, candidates: [], log: SILENT });
+  const mailbox = new RelaySupply({ allowed, candidates: [], logger: SILENT });
   const { manager, session } = await TestApp.open('Mia', { mailbox });
   const form = { id: null, name: 'Mia', host: '127.0.0.1', port: 0, seed: '', code: '' };
   const untilPosted = () =>

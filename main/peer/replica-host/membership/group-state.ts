@@ -39,7 +39,7 @@ import { TurnedAwayLog } from './turned-away-log.ts';
 
 export interface GroupStateDeps extends Pick<
   BaseParts,
-  'core' | 'identity' | 'log' | 'metadata' | 'outbox' | 'store'
+  'core' | 'identity' | 'logger' | 'metadata' | 'outbox' | 'store'
 > {
   /** Used until the group is known. */
   readonly invite: InviteCredentials;
@@ -252,10 +252,10 @@ export class GroupState {
 
   /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
   async saveLocalInvite({ id }: GroupIdentity): Promise<void> {
-    const { identity, inviteStore, log } = this.#deps;
+    const { identity, inviteStore, logger } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
     const saved = await inviteStore.put({ group: id, ticket });
-    if (!saved.ok) log.warn('invite-not-kept', { why: saved.error });
+    if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
   }
 
   trackFirstEntry({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {

@@ -14,7 +14,7 @@ export const DETACHED_FILE = 'detached.bin';
 
 export interface DetachedFileDeps {
   readonly folder: string;
-  readonly log: Logger;
+  readonly logger: Logger;
   /** The messages that a rewrite keeps. */
   readonly current: () => readonly Message[];
   /** Resolves once the log store has processed its queued writes, which hold the messages that a rewrite drops. */
@@ -84,7 +84,7 @@ export class DetachedFile {
   }
 
   #warn(error: unknown): void {
-    this.#deps.log.warn('detached-file-failed', { why: String(error) });
+    this.#deps.logger.warn('detached-file-failed', { why: String(error) });
   }
 }
 

@@ -20,7 +20,7 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
   const [fed, added, status] = [[], [], { progress: null }];
   const detached = new DetachedMessages({
     folder,
-    log: SILENT,
+    logger: SILENT,
     core: {
       input: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,

@@ -19,7 +19,7 @@ const BYTES_MAX = 32 * 1024 * 1024;
 /** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
 const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'log' | 'store'> {
+export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'logger' | 'store'> {
   readonly folder: string;
   readonly group: Pick<GroupState, 'roster' | 'self'>;
   /** Applies a new detached message like a pending one. */
@@ -47,9 +47,9 @@ export class DetachedMessages {
 
   constructor(deps: DetachedMessagesDeps) {
     this.#deps = deps;
-    const { folder, log, store } = deps;
+    const { folder, logger, store } = deps;
     const barrier = (): Promise<unknown> => store.findIds([]);
-    this.#file = new DetachedFile({ folder, log, barrier, current: () => this.all() });
+    this.#file = new DetachedFile({ folder, logger, barrier, current: () => this.all() });
   }
 
   /** In arrival order. */

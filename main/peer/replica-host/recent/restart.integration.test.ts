@@ -28,7 +28,7 @@ test('a peer starts with its detached messages: names apply, and a list among th
       { style: 'poll', isSingle: true, options: [{ label: 'Noon', seats: 0 }] },
     ),
   );
-  const file = new DetachedFile({ folder: ada.data, log: SILENT });
+  const file = new DetachedFile({ folder: ada.data, logger: SILENT });
   file.append([list, author.write(MEMBER_NAME, Buffer.from('Benjamin'))]);
   await file.flush();
 

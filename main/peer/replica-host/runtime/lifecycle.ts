@@ -20,7 +20,7 @@ export class Lifecycle {
   /** Cancelled when the peer closes. */
   readonly timeouts = new Timeouts();
   readonly #deps: LifecycleDeps;
-  readonly #log: Logger;
+  readonly #logger: Logger;
   #startError: PeerError | null = null;
   #isReadOnly = false;
   #isLeaving = false;
@@ -28,8 +28,8 @@ export class Lifecycle {
   #isMuted = false;
   #rollbackPromise: Epoch | null = null;
 
-  constructor(log: Logger, deps: LifecycleDeps) {
-    this.#log = log;
+  constructor(logger: Logger, deps: LifecycleDeps) {
+    this.#logger = logger;
     this.#deps = deps;
   }
 
@@ -78,7 +78,7 @@ export class Lifecycle {
   /** Emits a fatal error and closes the peer. */
   fail(error: PeerError): void {
     if (this.#isClosing) return;
-    this.#log.error('peer-failed', { code: error.code, why: error.message });
+    this.#logger.error('peer-failed', { code: error.code, why: error.message });
     this.emit({ kind: 'error', error });
     this.#deps.close();
   }

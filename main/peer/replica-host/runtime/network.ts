@@ -207,7 +207,7 @@ export class PeerNetwork {
         handlers: this.#handlers(),
         features: this.isLearner ? asLearner(features) : features,
         frames: this.#deps.events().frames,
-        log: options.log,
+        logger: options.logger,
       },
       options.createTransport?.() ?? this.#createTransport(),
     );

@@ -67,7 +67,7 @@ export async function openTestPeer(
     code: null,
     name: null,
     inviteStore: NO_INVITES,
-    log: SILENT,
+    logger: SILENT,
     ...given,
   };
   const listener = (event: PeerEvent): void => {

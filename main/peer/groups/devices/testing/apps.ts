@@ -81,7 +81,7 @@ export class TestApp {
       show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
       hide: (group) => this.ringing.delete(group),
     });
-    const base = { openPeerHandle, store, log: SILENT, site: () => null };
+    const base = { openPeerHandle, store, logger: SILENT, site: () => null };
     const manager = new GroupManager({
       ...base,
       views: localViews,

@@ -10,12 +10,12 @@ import type {
 } from '../../../network/nostr-relays.ts';
 
 const ignore = () => {};
-export const silentLog: Logger = {
+export const silentLogger: Logger = {
   debug: ignore,
   info: ignore,
   warn: ignore,
   error: ignore,
-  with: () => silentLog,
+  with: () => silentLogger,
 };
 
 export function authorOf(seed: number) {

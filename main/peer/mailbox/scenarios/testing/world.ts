@@ -46,7 +46,7 @@ export class Person {
 
   /** Each run has a relay pool of its own, and so a full burst of the rate limit. */
   async start(given: Partial<PeerOptions> = {}): Promise<Peer> {
-    const pool = createRelayPool({ allowed: [...this.#urls, ...this.#spares], log: SILENT });
+    const pool = createRelayPool({ allowed: [...this.#urls, ...this.#spares], logger: SILENT });
     onTestFinished(() => pool.close());
     const [subscribe, synced] = [pool.subscribe.bind(pool), (this.#synced = new Set())];
     Object.assign(pool, {
