@@ -334,7 +334,7 @@ function forgeEntry(folder: string, entryBehind: (log: Forged) => UnhashedEntry)
   const { durable, group } = stored.value;
   const last = unpackEntries(durable.tail).at(-1);
   if (group === null || last === undefined) throw new Error('the log is empty');
-  const voters = durable.lists.at(-1)?.voters ?? [];
+  const voters = durable.voterSets.at(-1)?.voters ?? [];
   const unhashed = { ...entryBehind({ group: group.id, last, voters }), seq: last.seq + 1 };
   const entry = { ...unhashed, hash: chainHash(last.hash, unhashed) };
   store(db, { kind: 'append', entries: [entry] }, { kind: 'mark', seq: entry.seq });

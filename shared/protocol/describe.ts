@@ -35,8 +35,8 @@ export function describeContent(entry: Entry, nameOf: NameOf = shortId): string 
     case 'leader':
       return `leader-${entry.epoch.leader}`;
     case 'voters': {
-      const list = decodeVoters(entry.body);
-      return list.ok ? `voters[${ids(list.value)}]` : 'voters[?]';
+      const voterSet = decodeVoters(entry.body);
+      return voterSet.ok ? `voters[${ids(voterSet.value)}]` : 'voters[?]';
     }
     default:
       return assertNever(entry.kind, 'entry kind');
@@ -92,7 +92,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
       return `${role}, ${describePosition(last)} final ${commitIndex}, hears ${hears.join(' ')}${sync}${leaving}`;
     }
     case 'election':
-      return `round ${message.round}, ${describePosition(message.last)} of [${ids(message.list)}]`;
+      return `round ${message.round}, ${describePosition(message.last)} of [${ids(message.voterSet)}]`;
     case 'answer':
       return `round ${message.round}`;
     case 'support':
@@ -165,12 +165,12 @@ export function describeRun(run: ProvisionalRun): string {
   return `run ${run.leader}#${run.counter}`;
 }
 
-function describeView({ last, commitIndex, lists }: LogSummary): string {
-  return `${describePosition(last)} final ${commitIndex} of ${describeLists(lists)}`;
+function describeView({ last, commitIndex, voterSets }: LogSummary): string {
+  return `${describePosition(last)} final ${commitIndex} of ${describeVoterSets(voterSets)}`;
 }
 
-function describeLists(lists: readonly VoterIds[]): string {
-  return lists.map((list) => `[${ids(list)}]`).join('+') || 'no list';
+function describeVoterSets(voterSets: readonly VoterIds[]): string {
+  return voterSets.map((voterSet) => `[${ids(voterSet)}]`).join('+') || 'no list';
 }
 
 /** `leads e4.3`, `follows 3 e4.3`, `follows 3 provisionally`, `no leader` … */
@@ -198,9 +198,10 @@ export function describeRole({ role }: Pick<Inspection, 'role'>): string {
  * messages (`2:m1` has provisional position 2) and the active voter sets (two during joint consensus).
  */
 export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId): string {
-  const { promised, last, commitIndex, lists } = inspection;
-  const newest = lists.at(-1);
-  const inEffect = newest !== undefined && newest.seq <= commitIndex ? [newest] : lists.slice(-2);
+  const { promised, last, commitIndex, voterSets } = inspection;
+  const newest = voterSets.at(-1);
+  const inEffect =
+    newest !== undefined && newest.seq <= commitIndex ? [newest] : voterSets.slice(-2);
   const above =
     compareEpochs(promised, last.epoch) > 0 ? `, promised ${describeEpoch(promised)}` : '';
   const waiting = names([...inspection.pending], (id) => {
@@ -211,7 +212,7 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
     `${describeRole(inspection)}${above}`,
     `log ${describePosition(last)} final ${commitIndex}`,
     ...(waiting === '' ? [] : [`pending ${waiting}`]),
-    `of ${describeLists(inEffect.map(({ voters }) => voters))}`,
+    `of ${describeVoterSets(inEffect.map(({ voters }) => voters))}`,
   ].join(', ');
 }
 

@@ -169,7 +169,7 @@ test('a voter set reported by a voter is trusted only while that voter is a memb
   const [voter, friend] = [stage.host(2).self, memberOf(9)];
   const { last } = stage.replica(1).inspect();
   const tell = (round: number): void => {
-    const message = { kind: 'election', round, last, list: [voter, friend] } as const;
+    const message = { kind: 'election', round, last, voterSet: [voter, friend] } as const;
     stage.input(stage.host(1), { kind: 'message', from: 2, message });
   };
   const replica = stage.replica(1);

@@ -79,8 +79,8 @@ function checkPlaces({
   return leaderSeq > last.seq ? `I15: the leader entry ${leaderSeq} is missing` : null;
 }
 
-function checkLists({ lists, role, commitIndex }: Inspection): string | null {
-  for (const { seq, voters } of lists) {
+function checkVoterSets({ voterSets, role, commitIndex }: Inspection): string | null {
+  for (const { seq, voters } of voterSets) {
     if (voters.length === 0) return `I14: the list at ${seq} is empty`;
     for (let i = 1; i < voters.length; i++) {
       const [a, b] = [voters[i - 1], voters[i]];
@@ -91,7 +91,7 @@ function checkLists({ lists, role, commitIndex }: Inspection): string | null {
   }
   if (role.kind !== 'leading') return null;
   // Of two adopted voter sets the earlier is final, though a restarted leader may not know it yet.
-  const open = lists.filter(({ seq }) => seq > commitIndex && seq > role.leaderSeq);
+  const open = voterSets.filter(({ seq }) => seq > commitIndex && seq > role.leaderSeq);
   if (open.length > 1) return `I9: the lists at ${open.map(({ seq }) => seq).join(', ')} are open`;
   const own = open.find(({ seq }) => seq > role.leaderSeq);
   return own !== undefined && role.leaderSeq > commitIndex
@@ -124,7 +124,7 @@ export class InvariantChecker {
       if (broken !== null) return broken;
     }
     this.#before = invariantSnapshotOf(replica);
-    return checkPlaces(replica) ?? this.#checkLog(replica) ?? checkLists(replica);
+    return checkPlaces(replica) ?? this.#checkLog(replica) ?? checkVoterSets(replica);
   }
 
   #checkLog(replica: Inspection): string | null {

@@ -19,7 +19,7 @@ import {
 } from './types.ts';
 
 /** Voter sets retained: the two that can be active, and one more in case the newest is truncated. */
-const LISTS_MAX = 3;
+const VOTER_SETS_MAX = 3;
 
 export class Log {
   #entries: Entry[];
@@ -30,17 +30,19 @@ export class Log {
   #bytes = 0;
   readonly #seqs = new Map<MessageId, Seq>();
   readonly #heads = new Map<PeerKey, MessageId>();
-  #lists: VoterSet[];
-  readonly #listsFrom: Seq;
+  #voterSets: VoterSet[];
+  readonly #voterSetsFrom: Seq;
   #founderId: PeerId | null;
 
   constructor(durable: DurableState) {
     this.#before = durable.tailPrev;
     this.#entries = [];
-    this.#listsFrom = durable.listsFrom ?? 1;
+    this.#voterSetsFrom = durable.voterSetsFrom ?? 1;
     this.#founderId = durable.founderId ?? null;
     const { seq: before } = durable.tailPrev.position;
-    this.#lists = durable.lists.filter(({ seq }) => seq <= before && seq >= this.#listsFrom);
+    this.#voterSets = durable.voterSets.filter(
+      ({ seq }) => seq <= before && seq >= this.#voterSetsFrom,
+    );
     for (const entry of durable.tail) this.append(entry);
   }
 
@@ -67,7 +69,7 @@ export class Log {
 
   /** The newest few voter sets in log order. Empty until the log has one; those from before a fork do not count (E16). */
   get voterSets(): readonly VoterSet[] {
-    return this.#lists;
+    return this.#voterSets;
   }
 
   /** The id under which the founder wrote entry 1; null before that entry is known. */
@@ -140,7 +142,7 @@ export class Log {
       return;
     }
     this.#earlier.push(undefined);
-    if (entry.kind === 'voters') this.#pushList(entry);
+    if (entry.kind === 'voters') this.#pushVoterSet(entry);
   }
 
   /** Truncates the log after `seq` and returns the removed entries in order. */
@@ -150,7 +152,7 @@ export class Log {
     const removed = this.#entries.splice(keep);
     const earlier = this.#earlier.splice(keep);
     for (let i = removed.length - 1; i >= 0; i--) this.#forget(removed[i] as Entry, earlier[i]);
-    this.#lists = this.#lists.filter((list) => list.seq <= seq);
+    this.#voterSets = this.#voterSets.filter((voterSet) => voterSet.seq <= seq);
     return removed;
   }
 
@@ -181,11 +183,11 @@ export class Log {
     else this.#heads.delete(entry.author);
   }
 
-  #pushList(entry: Entry): void {
-    if (entry.seq < this.#listsFrom) return;
+  #pushVoterSet(entry: Entry): void {
+    if (entry.seq < this.#voterSetsFrom) return;
     const decoded = decodeVoters(entry.body);
     assert(decoded.ok, 'a voters entry was checked before it was appended');
-    this.#lists.push({ seq: entry.seq, voters: decoded.value });
-    if (this.#lists.length > LISTS_MAX) this.#lists.shift();
+    this.#voterSets.push({ seq: entry.seq, voters: decoded.value });
+    if (this.#voterSets.length > VOTER_SETS_MAX) this.#voterSets.shift();
   }
 }

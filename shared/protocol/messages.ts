@@ -15,7 +15,7 @@ export type VoterIds = readonly Pick<Member, 'id' | 'key'>[];
 export interface LogSummary {
   readonly last: Position;
   readonly commitIndex: Seq;
-  readonly lists: readonly VoterIds[];
+  readonly voterSets: readonly VoterIds[];
 }
 
 /** One period of provisional leadership, identified by the leader's process (`nonce`) and a counter. */
@@ -67,7 +67,7 @@ export interface Election {
   readonly round: number;
   readonly last: Position;
   /** The newest voter set in the sender's log. */
-  readonly list: VoterIds;
+  readonly voterSet: VoterIds;
 }
 
 /** Bully's answer: the sender is higher, can win, and campaigns itself. */

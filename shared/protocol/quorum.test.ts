@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isQuorum, quorumSeq } from './quorum.ts';
 
-const list = (ids: readonly number[]): { id: number }[] => ids.map((id) => ({ id }));
+const voterSet = (ids: readonly number[]): { id: number }[] => ids.map((id) => ({ id }));
 
 describe('isQuorum', () => {
   test.each([
@@ -22,7 +22,7 @@ describe('isQuorum', () => {
     [[1, 2], [2, 9, 10], true],
     [[1, 2, 3], [3, 8, 9], false],
   ])('of %j, %j: %s', (members, there, expected) => {
-    expect(isQuorum(list(members), ({ id }) => there.includes(id))).toBe(expected);
+    expect(isQuorum(voterSet(members), ({ id }) => there.includes(id))).toBe(expected);
   });
 
   test('rejects an empty voter set', () => {
@@ -44,7 +44,7 @@ test('agrees with the definition, whatever the order of the voters', () => {
   fc.assert(
     fc.property(ids, fc.func(fc.boolean()), (members, has) => {
       const there = new Set(members.filter((id) => has(id)));
-      expect(isQuorum(list(members), ({ id }) => there.has(id))).toBe(
+      expect(isQuorum(voterSet(members), ({ id }) => there.has(id))).toBe(
         isQuorumByDefinition(members, there),
       );
     }),
@@ -58,7 +58,7 @@ test('any two quorums intersect, and a subset and its complement are never both 
     const quorums: number[] = [];
     for (let set = 0; set < 2 ** size; set++) {
       const has = ({ id }: { id: number }): boolean => (set & (1 << (id - 1))) !== 0;
-      if (isQuorum(list(members), has)) quorums.push(set);
+      if (isQuorum(voterSet(members), has)) quorums.push(set);
     }
     // Linear voting decides every partition: exactly one side has a quorum.
     expect(quorums.length).toBe(2 ** (size - 1));
@@ -67,8 +67,8 @@ test('any two quorums intersect, and a subset and its complement are never both 
 });
 
 test('quorumSeq is the greatest seq that a quorum has stored', () => {
-  const members = ids.chain((list) =>
-    fc.tuple(fc.constant(list), fc.array(fc.nat(12), { minLength: 9, maxLength: 9 })),
+  const members = ids.chain((voterSet) =>
+    fc.tuple(fc.constant(voterSet), fc.array(fc.nat(12), { minLength: 9, maxLength: 9 })),
   );
   fc.assert(
     fc.property(members, ([members, stored]) => {
@@ -79,7 +79,7 @@ test('quorumSeq is the greatest seq that a quorum has stored', () => {
         const there = new Set(members.filter((id) => (at.get(id) as number) >= seq));
         if (isQuorumByDefinition(members, there)) expected = seq;
       }
-      expect(quorumSeq(list(members), storedBy)).toBe(expected);
+      expect(quorumSeq(voterSet(members), storedBy)).toBe(expected);
     }),
     { numRuns: 3_000 },
   );

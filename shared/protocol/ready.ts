@@ -230,12 +230,12 @@ export interface DurableState {
   /** Position and hash before the first entry of `tail`; initially POSITION_ZERO and the group's hash 0. */
   readonly tailPrev: { readonly position: Position; readonly hash: Uint8Array };
   /** The last two voter sets in the log (or fewer), ascending by seq. */
-  readonly lists: readonly VoterSet[];
+  readonly voterSets: readonly VoterSet[];
   readonly pending: readonly Message[];
   readonly lastOwn: MessageId | null;
   readonly known: readonly KnownPeer[];
   /** Seq of the entry at which the group forked; earlier voter sets no longer apply. Absent if it never forked. */
-  readonly listsFrom?: Seq;
+  readonly voterSetsFrom?: Seq;
   /** The id of the group's founder, from entry 1. May be missing while that entry is in `tail`, or not stored. */
   readonly founderId?: PeerId;
   /** The folder is known to lack writes that this peer may have acknowledged (S12). */
@@ -279,6 +279,6 @@ export interface Inspection {
   /** A message's position in the current provisional run; null if it has none. */
   readonly pendingPlace: (id: MessageId) => number | null;
   /** Voter sets in the log, the newest last. */
-  readonly lists: readonly VoterSet[];
+  readonly voterSets: readonly VoterSet[];
   readonly role: Readonly<RoleState>;
 }

@@ -232,7 +232,7 @@ export class Replica {
       pending: s.pending.ids(),
       pendingMessage: (id) => s.pending.get(id),
       pendingPlace: (id) => s.ordering.places.get(id) ?? null,
-      lists: s.log.voterSets,
+      voterSets: s.log.voterSets,
       role: s.role,
     };
   }

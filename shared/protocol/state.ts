@@ -217,21 +217,21 @@ export function newestVoterSet(s: ReplicaState): VoterSet | null {
  * each (joint consensus in a single entry).
  */
 export function activeVoterSets(s: ReplicaState): readonly VoterSet[] {
-  const { voterSets: lists } = s.log;
-  const newest = lists.at(-1);
+  const { voterSets } = s.log;
+  const newest = voterSets.at(-1);
   if (newest === undefined) return [];
-  return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);
+  return newest.seq <= s.commitIndex ? [newest] : voterSets.slice(-2);
 }
 
 /** True if (id, key) is in the voter set. */
-export function isInVoterSet(list: VoterIds, who: Pick<Member, 'id' | 'key'>): boolean {
-  return list.some((member) => member.id === who.id && member.key === who.key);
+export function isInVoterSet(voterSet: VoterIds, who: Pick<Member, 'id' | 'key'>): boolean {
+  return voterSet.some((member) => member.id === who.id && member.key === who.key);
 }
 
 /** This peer is in the newest voter set of its own log. */
 export function isSelfVoter(s: ReplicaState): boolean {
-  const list = newestVoterSet(s);
-  return list !== null && isInVoterSet(list.voters, s.self);
+  const voterSet = newestVoterSet(s);
+  return voterSet !== null && isInVoterSet(voterSet.voters, s.self);
 }
 
 /**
@@ -254,14 +254,16 @@ export function hasKeyOf(s: ReplicaState, member: Pick<Member, 'id' | 'key'>): b
  */
 export function isQuorumOfEach(
   s: ReplicaState,
-  lists: readonly VoterIds[],
+  voterSets: readonly VoterIds[],
   has: (id: PeerId) => boolean,
 ): boolean {
-  if (lists.length === 0) return false;
+  if (voterSets.length === 0) return false;
   const isOther = (member: VoterIds[number]): boolean =>
     member.id !== s.self.id && has(member.id) && hasKeyOf(s, member);
-  if (needsAnotherVoter(s) && !lists.some((list) => list.some(isOther))) return false;
-  return lists.every((list) => isQuorum(list, (member) => has(member.id) && hasKeyOf(s, member)));
+  if (needsAnotherVoter(s) && !voterSets.some((voterSet) => voterSet.some(isOther))) return false;
+  return voterSets.every((voterSet) =>
+    isQuorum(voterSet, (member) => has(member.id) && hasKeyOf(s, member)),
+  );
 }
 
 /** This peer's data may lack final entries, so it does not count as a quorum by itself (S12, M6, M7). */
@@ -282,14 +284,14 @@ export function isBehindCheckpoint({ mail, membership, commitIndex }: ReplicaSta
 
 /** This peer's own vote is a quorum of each active voter set, whether or not its data are current. */
 export function isQuorumAlone(s: ReplicaState): boolean {
-  const lists = activeVoterIds(s);
+  const voterSets = activeVoterIds(s);
   const isSelf = ({ id, key }: VoterIds[number]): boolean => id === s.self.id && key === s.self.key;
-  return lists.length > 0 && lists.every((list) => isQuorum(list, isSelf));
+  return voterSets.length > 0 && voterSets.every((voterSet) => isQuorum(voterSet, isSelf));
 }
 
 /** The active voter sets in the form used by election messages. */
 export function activeVoterIds(s: ReplicaState): readonly VoterIds[] {
-  return activeVoterSets(s).map((list) => list.voters);
+  return activeVoterSets(s).map((voterSet) => voterSet.voters);
 }
 
 /** See `PeerState.connected`; always true for this peer itself. */
@@ -305,7 +307,7 @@ export function hearsQuorum(s: ReplicaState): boolean {
 /** Summarises this peer's log for a candidate, including all queued writes. */
 export function logSummary(s: ReplicaState): LogSummary {
   const { epoch, seq } = s.log.last;
-  return { last: { epoch, seq }, commitIndex: s.commitIndex, lists: activeVoterIds(s) };
+  return { last: { epoch, seq }, commitIndex: s.commitIndex, voterSets: activeVoterIds(s) };
 }
 
 /** The leader that can be followed through this peer; null if there is none or its history has diverged. */

@@ -33,7 +33,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     leader: leaderOf(s),
     epoch: [s.epoch.number, s.epoch.leader],
     voters: (newestVoterSet(s)?.voters ?? []).map(({ id }) => id),
-    lists: activeVoterIds(s).map((list) => list.map(({ id }) => id)),
+    lists: activeVoterIds(s).map((voterSet) => voterSet.map(({ id }) => id)),
     commit: s.commitIndex,
     hash: hexOf(s.log.hashAt(s.commitIndex)),
     pending: s.pending.size + uncommittedCount(s),

@@ -28,7 +28,7 @@ const EPOCHS_MAX = 2 ** 32;
  * An untrusted peer may name epochs up to this number, or up to the highest one known here. The remaining range is
  * reserved for later elections.
  */
-const STRANGE_EPOCHS_MAX = 2 ** 31;
+const UNTRUSTED_EPOCH_MAX = 2 ** 31;
 /** 2026-01-01, milliseconds since 1970. */
 const YEAR_2026 = 1_767_225_600_000;
 
@@ -60,8 +60,8 @@ export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boo
   if (known?.bound === true && known.member.id === peer.id) return true;
   if (s.log.voterSets.some(({ voters }) => isInVoterSet(voters, peer))) return true;
   const { former } = s.membership;
-  for (const [by, lists] of s.reportedVoterSets) {
-    if (!former.has(by) && lists.some((list) => isInVoterSet(list, peer))) return true;
+  for (const [by, voterSets] of s.reportedVoterSets) {
+    if (!former.has(by) && voterSets.some((voterSet) => isInVoterSet(voterSet, peer))) return true;
   }
   return false;
 }
@@ -123,7 +123,7 @@ export function isPlausibleEpoch(
   epoch: Epoch,
   by: PeerState | undefined,
 ): boolean {
-  if (epoch.number <= Math.max(STRANGE_EPOCHS_MAX, s.highestNumber)) return true;
+  if (epoch.number <= Math.max(UNTRUSTED_EPOCH_MAX, s.highestNumber)) return true;
   if (by === undefined || !isTrustedPeer(s, by)) return false;
   return isReachableEpoch(s, epoch);
 }

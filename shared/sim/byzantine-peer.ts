@@ -209,7 +209,7 @@ const INVENT: {
     intervalMs: f.time(),
     echo: f.random.chance(0.3) ? null : { stamp: f.time(), heldMs: f.time() },
   }),
-  election: (f) => ({ kind: 'election', round: f.seq(), last: f.position(), list: f.voters() }),
+  election: (f) => ({ kind: 'election', round: f.seq(), last: f.position(), voterSet: f.voters() }),
   answer: (f) => ({ kind: 'answer', round: f.round() }),
   support: (f) => ({ kind: 'support', round: f.round(), ...f.view() }),
   refuse: (f) => ({ kind: 'refuse', round: f.round(), leader: f.id() }),
@@ -334,7 +334,7 @@ class FieldFuzzer {
   member(): Member {
     const { random } = this;
     const { self, inspection } = this.knowledge;
-    const known = inspection.lists.at(-1)?.voters ?? [];
+    const known = inspection.voterSets.at(-1)?.voters ?? [];
     const { key } = random.pick([self, ...known]);
     const other = random.pick([self, ...known]);
     return random.chance(0.5) ? { ...other, id: this.id() } : { ...other, key };
@@ -342,14 +342,16 @@ class FieldFuzzer {
 
   voters(): readonly Member[] {
     const { self, inspection } = this.knowledge;
-    const list = this.some([...(inspection.lists.at(-1)?.voters ?? []), this.member()]);
-    const byId = new Map((list.length === 0 ? [self] : list).map((each) => [each.id, each]));
+    const voterSet = this.some([...(inspection.voterSets.at(-1)?.voters ?? []), this.member()]);
+    const byId = new Map(
+      (voterSet.length === 0 ? [self] : voterSet).map((each) => [each.id, each]),
+    );
     return [...byId.values()].sort((a, b) => a.id - b.id);
   }
 
   view(): LogSummary {
-    const lists = this.random.chance(0.7) ? [this.voters()] : [this.voters(), this.voters()];
-    return { last: this.position(), commitIndex: this.seq(), lists };
+    const voterSets = this.random.chance(0.7) ? [this.voters()] : [this.voters(), this.voters()];
+    return { last: this.position(), commitIndex: this.seq(), voterSets };
   }
 
   #newId(): MessageId {

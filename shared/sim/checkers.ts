@@ -53,7 +53,7 @@ export class Checkers {
   /** Accepted messages that are guaranteed to become final and are not yet. */
   readonly open = new Map<MessageId, SubmittedMessage>();
   /** The newest final voter set. */
-  list: VoterSet = { seq: 0, voters: [] };
+  voterSet: VoterSet = { seq: 0, voters: [] };
   readonly #chainHash: ChainHash;
   readonly #groupHash: Uint8Array;
   readonly #hosts: readonly Host[];
@@ -239,10 +239,10 @@ export class Checkers {
   #checkStored(host: Host, entry: Entry): void {
     // Only a leader's uncommitted voter sets count: those in a follower's tail may be about to be truncated.
     const open = host.led === null ? [] : host.voterSetsAtCommit;
-    const lists = open.filter(({ seq }) => seq > this.list.seq && seq !== entry.seq);
-    if (this.list.seq > 0) lists.push(this.list);
-    if (entry.kind === 'voters') lists.push({ seq: entry.seq, voters: membersOf(entry) });
-    for (const { seq, voters: members } of lists) {
+    const voterSets = open.filter(({ seq }) => seq > this.voterSet.seq && seq !== entry.seq);
+    if (this.voterSet.seq > 0) voterSets.push(this.voterSet);
+    if (entry.kind === 'voters') voterSets.push({ seq: entry.seq, voters: membersOf(entry) });
+    for (const { seq, voters: members } of voterSets) {
       if (!isQuorum(members, (member) => this.#hasStored(member, entry))) {
         violated(
           'quorum-stored',
@@ -289,12 +289,12 @@ export class Checkers {
       ({ isLearner, self }) =>
         isLearner &&
         members.some(({ key }) => key === self.key) &&
-        !this.list.voters.some(({ key }) => key === self.key),
+        !this.voterSet.voters.some(({ key }) => key === self.key),
     );
     if (learner !== undefined && members.length > 1) {
       violated('binding', `host ${learner.name} is a learner, and has got a vote`);
     }
-    this.list = { seq: entry.seq, voters: members };
+    this.voterSet = { seq: entry.seq, voters: members };
     for (const { id, key } of members) {
       const bound = this.#bound.get(id);
       if (bound === undefined) this.#bound.set(id, key);
@@ -315,13 +315,14 @@ export class Checkers {
     for (const op of ops) {
       // Entries appended after the first advance of the commit index played no part in that decision.
       if (op.kind === 'mark' && host.voterSetsAtCommit.length === 0)
-        host.voterSetsAtCommit = host.openLists;
-      if (op.kind === 'cut') host.openLists = host.openLists.filter(({ seq }) => seq <= op.after);
+        host.voterSetsAtCommit = host.openVoterSets;
+      if (op.kind === 'cut')
+        host.openVoterSets = host.openVoterSets.filter(({ seq }) => seq <= op.after);
       if (op.kind !== 'append') continue;
       for (const entry of op.entries) {
         if (entry.kind !== 'voters') continue;
-        const open = host.openLists.filter(({ seq }) => seq > this.list.seq);
-        host.openLists = [...open, { seq: entry.seq, voters: membersOf(entry) }];
+        const open = host.openVoterSets.filter(({ seq }) => seq > this.voterSet.seq);
+        host.openVoterSets = [...open, { seq: entry.seq, voters: membersOf(entry) }];
       }
     }
   }

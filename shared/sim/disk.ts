@@ -34,11 +34,11 @@ export class Disk {
   lastOwn: MessageId | null = null;
   readonly known = new Map<PeerKey, KnownPeer>();
   /** Seq of the entry at which the group forked; earlier voter sets no longer apply. */
-  listsFrom: Seq = 1;
+  voterSetsFrom: Seq = 1;
   /** The data are flagged as a backup (S12). */
   isStale = false;
   /** Seqs of the `voters` entries in the log. */
-  readonly listSeqs: Seq[] = [];
+  readonly voterSetSeqs: Seq[] = [];
   readonly #groupHash: Uint8Array;
 
   constructor(groupHash: Uint8Array) {
@@ -50,14 +50,14 @@ export class Disk {
     const copy = new Disk(this.#groupHash);
     copy.promised = this.promised;
     copy.commitIndex = this.commitIndex;
-    copy.listsFrom = this.listsFrom;
+    copy.voterSetsFrom = this.voterSetsFrom;
     copy.isStale = this.isStale;
     copy.log.push(...this.log);
     for (const [id, seq] of this.seqs) copy.seqs.set(id, seq);
     copy.pending = new Map(this.pending);
     copy.lastOwn = this.lastOwn;
     for (const [key, peer] of this.known) copy.known.set(key, peer);
-    copy.listSeqs.push(...this.listSeqs);
+    copy.voterSetSeqs.push(...this.voterSetSeqs);
     return copy;
   }
 
@@ -83,9 +83,9 @@ export class Disk {
     this.commitIndex = keep;
     this.#cut(keep);
     this.#addPending(messages.map(messageOf), 'front');
-    this.listsFrom = from;
-    const lists = this.log.filter(({ kind }) => kind === 'voters');
-    for (const peer of knownPeersInFork(this.known.values(), lists)) {
+    this.voterSetsFrom = from;
+    const voterEntries = this.log.filter(({ kind }) => kind === 'voters');
+    for (const peer of knownPeersInFork(this.known.values(), voterEntries)) {
       this.known.set(peer.member.key, peer);
     }
   }
@@ -141,7 +141,7 @@ export class Disk {
     for (const entry of this.log.splice(after)) {
       if (entry.kind === 'message') this.seqs.delete(entry.id);
     }
-    while ((this.listSeqs.at(-1) ?? 0) > after) this.listSeqs.pop();
+    while ((this.voterSetSeqs.at(-1) ?? 0) > after) this.voterSetSeqs.pop();
   }
 
   #append(entry: Entry): void {
@@ -152,7 +152,7 @@ export class Disk {
       if (this.seqs.has(entry.id)) violated('storage', `message ${entry.id} is stored twice`);
       this.seqs.set(entry.id, entry.seq);
     }
-    if (entry.kind === 'voters') this.listSeqs.push(entry.seq);
+    if (entry.kind === 'voters') this.voterSetSeqs.push(entry.seq);
     this.log.push(entry);
   }
 
@@ -184,11 +184,11 @@ export class Disk {
         position: prev === undefined ? POSITION_ZERO : { epoch: prev.epoch, seq: prev.seq },
         hash: prev === undefined ? this.#groupHash : prev.hash,
       },
-      lists: this.lists(),
+      voterSets: this.voterSets(),
       pending: [...this.pending.values()],
       lastOwn: this.lastOwn,
       known: [...this.known.values()],
-      listsFrom: this.listsFrom,
+      voterSetsFrom: this.voterSetsFrom,
       isStale: this.isStale,
       ...(founding !== undefined && { founderId: founding.epoch.leader }),
     };
@@ -200,8 +200,8 @@ export class Disk {
   }
 
   /** The last two voter sets in the log. */
-  lists(): readonly VoterSet[] {
-    const counting = this.listSeqs.filter((seq) => seq >= this.listsFrom);
+  voterSets(): readonly VoterSet[] {
+    const counting = this.voterSetSeqs.filter((seq) => seq >= this.voterSetsFrom);
     return counting.slice(-2).map((seq) => ({
       seq,
       voters: membersOf(this.log[seq - 1] as Entry),
@@ -210,9 +210,9 @@ export class Disk {
 
   /** The active voter sets according to this disk. */
   activeVoterSets(): readonly VoterSet[] {
-    const lists = this.lists();
-    const newest = lists.at(-1);
-    return newest !== undefined && newest.seq <= this.commitIndex ? [newest] : lists;
+    const voterSets = this.voterSets();
+    const newest = voterSets.at(-1);
+    return newest !== undefined && newest.seq <= this.commitIndex ? [newest] : voterSets;
   }
 
   /** Executes a read against the current contents. */
@@ -245,15 +245,15 @@ export class Disk {
   }
 }
 
-const listCache = new WeakMap<Uint8Array, readonly Member[]>();
+const voterSetCache = new WeakMap<Uint8Array, readonly Member[]>();
 
 /** The members in the body of a `voters` entry. */
 export function membersOf(entry: Entry): readonly Member[] {
-  const cached = listCache.get(entry.body);
+  const cached = voterSetCache.get(entry.body);
   if (cached !== undefined) return cached;
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok) violated('integrity', `voters entry ${entry.seq}: ${decoded.error}`);
-  listCache.set(entry.body, decoded.value);
+  voterSetCache.set(entry.body, decoded.value);
   return decoded.value;
 }
 

@@ -16,7 +16,7 @@ import type { Simulation } from './simulation.ts';
 
 /** According to this disk, the host alone is a quorum. */
 function isQuorumAlone({ id }: Host, disk: Disk): boolean {
-  return disk.lists().some(({ voters }) => isQuorum(voters, (member) => member.id === id));
+  return disk.voterSets().some(({ voters }) => isQuorum(voters, (member) => member.id === id));
 }
 
 /** A Byzantine peer takes no more new identities once there are this many hosts, because each slows the run. */
@@ -301,8 +301,8 @@ export class FaultInjector {
 
   /** The other voters are a quorum without this host, in every voter set that may be active anywhere. */
   #canSpare({ self }: Host): boolean {
-    const lists = this.#sim.hosts.flatMap(({ disk }) => disk.activeVoterSets());
-    return lists.every(({ voters }) => isQuorum(voters, ({ key }) => key !== self.key));
+    const voterSets = this.#sim.hosts.flatMap(({ disk }) => disk.activeVoterSets());
+    return voterSets.every(({ voters }) => isQuorum(voters, ({ key }) => key !== self.key));
   }
 
   /** Restarts with a new key under the same id, which is refused if the id is bound. */

@@ -120,7 +120,7 @@ export class Host {
   promised: Epoch = EPOCH_ZERO;
   led: Epoch | null = null;
   /** Voter sets in the queued log that are not known to be final. */
-  openLists: VoterSet[] = [];
+  openVoterSets: VoterSet[] = [];
   /** Those voter sets as of the last `Ready` that advanced the commit index. */
   voterSetsAtCommit: readonly VoterSet[] = [];
 

@@ -225,7 +225,7 @@ export abstract class SimCluster {
     assert(!host.running, `${host.name} runs`);
     const { disk, self } = host;
     disk.forkAt(disk.commitIndex + 1);
-    const seq = disk.listsFrom;
+    const seq = disk.voterSetsFrom;
     const entry = createForkEntry(self, {
       id: `01890000-0000-7000-8000-ffff${seq.toString(16).padStart(8, '0')}`,
       sentAt: 0,
@@ -246,7 +246,7 @@ export abstract class SimCluster {
   /** Makes this stopped peer follow the fork created by `other`. */
   followFork(host: Host, other: Host): void {
     assert(!host.running, `${host.name} runs`);
-    host.disk.forkAt(other.disk.listsFrom);
+    host.disk.forkAt(other.disk.voterSetsFrom);
   }
 
   /** The protocol configuration for a host. */
@@ -282,7 +282,7 @@ export abstract class SimCluster {
     host.led = null;
     host.outlook = new ForkDetector(this.now);
     host.watch = this.options.watch ? new InvariantChecker(this.chainHash) : null;
-    host.openLists = [...host.disk.lists()];
+    host.openVoterSets = [...host.disk.voterSets()];
     host.queue = new DiskQueue(host.disk);
     host.replica = this.core.create({
       self: host.self,
@@ -658,7 +658,7 @@ function inOrder(events: readonly CoreEvent[]): readonly CoreEvent[] {
 /** The peers that a process dials before its core has reported any addresses. */
 function knownIds(disk: Disk): PeerId[] {
   const known = [...disk.known.values()].map(({ member }) => member.id);
-  return [...known, ...disk.lists().flatMap(({ voters }) => voters.map((m) => m.id))];
+  return [...known, ...disk.voterSets().flatMap(({ voters }) => voters.map((m) => m.id))];
 }
 
 /** A payload for display: its text, or the number of a generated message. */

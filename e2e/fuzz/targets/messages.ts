@@ -77,8 +77,8 @@ const LENGTHS: Readonly<Record<string, number>> = {
   name: NAME_BYTES_MAX,
   address: ADDRESS_BYTES_MAX,
   body: BODY_BYTES_MAX,
-  list: VOTERS_MAX,
-  lists: VOTERS_MAX,
+  voterSet: VOTERS_MAX,
+  voterSets: VOTERS_MAX,
 };
 
 function checkValue(value: unknown, field: string): void {

@@ -148,12 +148,12 @@ export class Startup {
       groupHash: hash,
     });
     await group.save(created, first);
-    const lists = [{ seq: 1, voters: [self] }];
+    const voterSets = [{ seq: 1, voters: [self] }];
     this.#startReplica(created, {
       ...emptyState(hash),
       promised: first.epoch,
       tail: [first],
-      lists,
+      voterSets,
     });
     const { groupName = null } = options;
     if (groupName !== null) void info.renameGroup({ name: groupName });
@@ -176,7 +176,7 @@ export class Startup {
         isLearner: this.#deps.options.learner === true,
         awaitsMail: this.#awaitsMail,
         orderBacklog: (messages) => this.#orderBacklog(messages),
-        durable: { ...durable, listsFrom: group.roots.fork?.from ?? 1 },
+        durable: { ...durable, voterSetsFrom: group.roots.fork?.from ?? 1 },
       }),
     );
     this.#deps.greetings.submit(durable.lastOwn !== null);
@@ -240,7 +240,7 @@ function emptyState(hash: Uint8Array): DurableState {
     commitIndex: 0,
     tail: [],
     tailPrev: { position: POSITION_ZERO, hash },
-    lists: [],
+    voterSets: [],
     pending: [],
     lastOwn: null,
     known: [],

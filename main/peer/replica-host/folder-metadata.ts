@@ -66,8 +66,8 @@ export async function effectiveId(
   )
     return requestedId;
   const { publicKey } = identityFromPrivateKey(metadata.privateKey);
-  const lists = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
-  const wasOwnId = lists.some(({ body }) => {
+  const voterEntries = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
+  const wasOwnId = voterEntries.some(({ body }) => {
     const voters = decodeVoters(body);
     return voters.ok && voters.value.some(({ id, key }) => id === requestedId && key === publicKey);
   });
@@ -79,7 +79,9 @@ function mayChangeId({ metadata, durable }: StoredState): boolean {
   if (metadata === null || durable === null) return true;
   const key = identityFromPrivateKey(metadata.privateKey).publicKey;
   // The first voter set binds the founder's id even before it is committed.
-  const isFounder = durable.lists.some(({ seq, voters }) => seq === 1 && voters[0]?.key === key);
+  const isFounder = durable.voterSets.some(
+    ({ seq, voters }) => seq === 1 && voters[0]?.key === key,
+  );
   return !isFounder && !durable.known.some(({ member, bound }) => bound && member.key === key);
 }
 

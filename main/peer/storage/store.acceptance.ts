@@ -185,7 +185,7 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
           position: { epoch: { number: 0, leader: 0 }, seq: 0 },
           hash: hashZero(),
         },
-        lists: [],
+        voterSets: [],
         pending: [],
         lastOwn: null,
         known: [],
@@ -224,7 +224,7 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
         position: { epoch: { number: 0, leader: 0 }, seq: 0 },
         hash: hashZero(),
       },
-      lists: [
+      voterSets: [
         {
           seq: 1,
           voters: [{ id: 3, key: keyOf(3), name: 'Ada', address: 'a:1' }],
@@ -345,9 +345,9 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     const one = { only: { message: idOf(4) }, bytesMax: 1 } as const;
     expect(await store.readEntries({ from: 1, to: 30, ...one })).toEqual([fourth]);
     expect(await store.readEntries({ from: 5, to: 30, ...one })).toEqual([]);
-    const lists = { only: 'voters', bytesMax: 1 } as const;
-    expect(await store.readEntries({ from: 1, to: 30, ...lists })).toEqual([log[0]]);
-    expect(await store.readEntries({ from: 2, to: 30, ...lists })).toEqual([]);
+    const onlyVoters = { only: 'voters', bytesMax: 1 } as const;
+    expect(await store.readEntries({ from: 1, to: 30, ...onlyVoters })).toEqual([log[0]]);
+    expect(await store.readEntries({ from: 2, to: 30, ...onlyVoters })).toEqual([]);
     // Even short messages count with their framed size, because an ENTRIES frame has a size limit.
     const three = log.slice(1, 4).reduce((sum, { body }) => sum + framedBytes(body), 0);
     expect(await store.readEntries({ from: 2, to: 30, bytesMax: three })).toEqual(log.slice(1, 4));

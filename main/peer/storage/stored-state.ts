@@ -51,7 +51,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
       commitIndex: state.mark,
       tail: packFrom(db, first),
       tailPrev: placeBefore(db, first, group),
-      lists: lastVoterSets(db),
+      voterSets: lastVoterSets(db),
       pending: loadPending(db),
       lastOwn: state.last_own === null ? null : uuid(state.last_own),
       known: loadKnown(db),

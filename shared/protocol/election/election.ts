@@ -145,10 +145,10 @@ function mayTakeOver(s: ReplicaState, leader: PeerId, epoch: Epoch): boolean {
 
 /** Counts the reachable voters with a higher id that are not leaving. */
 function peersAbove(s: ReplicaState): number {
-  const list = newestVoterSet(s);
-  if (list === null) return 0;
+  const voterSet = newestVoterSet(s);
+  if (voterSet === null) return 0;
   let above = 0;
-  for (const { id } of list.voters) {
+  for (const { id } of voterSet.voters) {
     if (id <= s.self.id) continue;
     const peer = s.peers.get(id);
     if (peer?.reachable === true && !peer.leaving) above++;
@@ -205,24 +205,24 @@ function startPreVote(s: ReplicaState): void {
 
 function askForSupport(s: ReplicaState, attempt: PreVoting, peer: PeerId): void {
   const { epoch, seq } = s.log.last;
-  const list: VoterIds = newestVoterSet(s)?.voters ?? [];
+  const voterSet: VoterIds = newestVoterSet(s)?.voters ?? [];
   attempt.awaited.add(peer);
-  send(s, peer, { kind: 'election', round: attempt.round, last: { epoch, seq }, list });
+  send(s, peer, { kind: 'election', round: attempt.round, last: { epoch, seq }, voterSet });
 }
 
 /**
  * Records the active voter sets that a voter reports: this peer's log may lack them, and their members are trusted
  * (V8).
  */
-function trackReportedVoters(s: ReplicaState, by: PeerState, lists: readonly VoterIds[]): void {
+function trackReportedVoters(s: ReplicaState, by: PeerState, voterSets: readonly VoterIds[]): void {
   if (wasVoter(s, by))
-    (s.reportedVoterSets as Map<PeerKey, readonly VoterIds[]>).set(by.key, lists);
+    (s.reportedVoterSets as Map<PeerKey, readonly VoterIds[]>).set(by.key, voterSets);
 }
 
 /** ELECTION (pre-vote): refuses in favour of a leader, answers and campaigns, or supports. Persists nothing. */
 export function onElection(s: ReplicaState, from: PeerState, election: Election): void {
   if (s.stopped) return;
-  trackReportedVoters(s, from, [election.list]);
+  trackReportedVoters(s, from, [election.voterSet]);
   const { round } = election;
   const leader = leaderAgainst(s, from) ?? synchronisingWinner(s, from.id);
   if (leader !== null) {
@@ -246,8 +246,8 @@ export function onElection(s: ReplicaState, from: PeerState, election: Election)
 function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
   const leader = heardLeader(s);
   if (leader === null || leader === candidate.id) return null;
-  const list = newestVoterSet(s);
-  const listed = list !== null && isInVoterSet(list.voters, candidate);
+  const voterSet = newestVoterSet(s);
+  const listed = voterSet !== null && isInVoterSet(voterSet.voters, candidate);
   // The candidate's version or configuration may not apply the newcomer delay itself.
   const isTooEarly = waitsToLead(s, candidate.key);
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
@@ -270,7 +270,7 @@ function canAnswer(s: ReplicaState, election: Election): boolean {
   if (s.attempt === null && s.now < s.candidacy.waitUntil) return false;
   if (comparePositions(election.last, s.log.last) <= 0) return true;
   const behind = election.last.seq - s.log.last.seq;
-  return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);
+  return behind <= s.config.farBehindEntries && isInVoterSet(election.voterSet, s.self);
 }
 
 /** Handles ANSWER, SUPPORT or REFUSE for the current pre-vote round. */
@@ -281,7 +281,7 @@ export function onPreVoteReply(
 ): void {
   const { attempt } = s;
   const from = peer.id;
-  if (reply.kind === 'support') trackReportedVoters(s, peer, reply.lists);
+  if (reply.kind === 'support') trackReportedVoters(s, peer, reply.voterSets);
   if (attempt?.kind !== 'looking' || reply.round !== attempt.round) return;
   attempt.awaited.delete(from);
   switch (reply.kind) {
@@ -340,7 +340,7 @@ function maybeLeadProvisionally(s: ReplicaState): void {
 
 /** An electable supporter has a much longer log. If this peer won, the group would stall until it caught up (E5). */
 function isFarBehind(s: ReplicaState, { owner, best }: VoteCount): boolean {
-  const newest = best.lists.at(-1) ?? [];
+  const newest = best.voterSets.at(-1) ?? [];
   if (best.last.seq - s.log.last.seq <= s.config.farBehindEntries) return false;
   return s.peers.get(owner)?.leaving !== true && newest.some(({ id }) => id === owner);
 }
@@ -381,9 +381,9 @@ function tallyVotes(s: ReplicaState, views: ReadonlyMap<PeerId, LogSummary>): Vo
       owner = id;
     }
   }
-  const newest = best.lists.at(-1) ?? [];
+  const newest = best.voterSets.at(-1) ?? [];
   return {
-    quorum: isQuorumOfEach(s, best.lists, (id) => views.has(id)),
+    quorum: isQuorumOfEach(s, best.voterSets, (id) => views.has(id)),
     listed: isInVoterSet(newest, s.self),
     owner,
     best,

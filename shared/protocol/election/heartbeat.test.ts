@@ -22,7 +22,7 @@ function group(size: number, ownMs = heartbeatMs, change = busy): ScriptedCluste
     stage.startPeer(id);
   }
   stage.run(10_000);
-  expect(stage.replica(size).inspect().lists.at(-1)?.voters).toHaveLength(size);
+  expect(stage.replica(size).inspect().voterSets.at(-1)?.voters).toHaveLength(size);
   expect(stage.replica(size).inspect().leading).not.toBeNull();
   return stage;
 }

@@ -97,8 +97,8 @@ function mayBeListedYet(s: ReplicaState): boolean {
  * ACK, which may not even be durable yet. Delivery signals the commit; the host bounds the wait.
  */
 function isVoteNeeded(s: ReplicaState): boolean {
-  const list = newestVoterSet(s);
-  return list !== null && list.seq > s.commitIndex;
+  const voterSet = newestVoterSet(s);
+  return voterSet !== null && voterSet.seq > s.commitIndex;
 }
 
 /**

@@ -26,10 +26,10 @@ export function keyBoundTo(known: { values(): Iterable<KnownPeer> }, id: PeerId)
  */
 export function knownPeersInFork(
   known: Iterable<KnownPeer>,
-  lists: readonly Entry[],
+  voterEntries: readonly Entry[],
 ): readonly KnownPeer[] {
   const listed = new Set<PeerKey>();
-  for (const { body } of lists) {
+  for (const { body } of voterEntries) {
     const voters = decodeVoters(body);
     if (voters.ok) for (const { key } of voters.value) listed.add(key);
   }

@@ -148,8 +148,9 @@ export function onJoinRefused(s: ReplicaState, from: PeerId, { code }: JoinRefus
 
 /** LEAVE: queues the sender's removal for the next `voters` entry. */
 export function onLeave(s: ReplicaState, from: PeerState): void {
-  const list = newestVoterSet(s);
-  if (s.role.kind !== 'leading' || list === null || !isInVoterSet(list.voters, from)) return;
+  const voterSet = newestVoterSet(s);
+  if (s.role.kind !== 'leading' || voterSet === null || !isInVoterSet(voterSet.voters, from))
+    return;
   (s.membership as MembershipState).leaves.add(from.id);
 }
 
@@ -164,8 +165,8 @@ export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
 export function canDecideWithout(s: ReplicaState, who: readonly PeerKey[]): boolean {
   const { former } = s.membership;
   const isLeft = ({ key }: Member): boolean => !who.includes(key) && !former.has(key);
-  const lists = activeVoterSets(s);
-  return lists.length > 0 && lists.every(({ voters }) => isQuorum(voters, isLeft));
+  const voterSets = activeVoterSets(s);
+  return voterSets.length > 0 && voterSets.every(({ voters }) => isQuorum(voters, isLeft));
 }
 
 /** Drops the queued JOIN and LEAVE of a restarted peer: they came from its previous process. */
@@ -199,17 +200,19 @@ export function resetMembershipAfterPause(s: ReplicaState): void {
 
 /** The leader appends the queued changes as one `voters` entry, as soon as the rules allow it. */
 export function maybeReconfigure(s: ReplicaState, role: Leading): void {
-  const list = newestVoterSet(s);
-  if (list === null) return;
-  trackUnheard(s, list.voters);
-  if (list.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;
+  const voterSet = newestVoterSet(s);
+  if (voterSet === null) return;
+  trackUnheard(s, voterSet.voters);
+  if (voterSet.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;
   const { joins, leaves } = s.membership;
   const mayChange =
     joins.size > 0 ||
     leaves.size > 0 ||
-    list.voters.some((voter) => isAway(s, voter.id) || isGone(s, voter) || hasResigned(s, voter));
-  if (!mayChange && isSelfCurrent(s, list.voters)) return;
-  const members = compose(s, role, list.voters);
+    voterSet.voters.some(
+      (voter) => isAway(s, voter.id) || isGone(s, voter) || hasResigned(s, voter),
+    );
+  if (!mayChange && isSelfCurrent(s, voterSet.voters)) return;
+  const members = compose(s, role, voterSet.voters);
   if (members === null) return;
   appendOwn(s, role, {
     kind: 'voters',
@@ -219,7 +222,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
     sentAt: wallNow(s),
     body: encodeVoters(members),
   });
-  if (list.voters.length === 1) {
+  if (voterSet.voters.length === 1) {
     (s.membership as MembershipState).revertible = {
       seq: s.log.last.seq,
       epoch: role.epoch,
@@ -493,8 +496,8 @@ export function maybeAskToJoin(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
   if (s.isLearner) return;
   if (role.kind !== 'following' || role.via !== null || membership.leaving || s.stopped) return;
-  const list = newestVoterSet(s);
-  if (list !== null && isSelfVoter(s) && isSelfCurrent(s, list.voters)) return;
+  const voterSet = newestVoterSet(s);
+  if (voterSet !== null && isSelfVoter(s) && isSelfCurrent(s, voterSet.voters)) return;
   if (!isTimeToAsk(s, membership.joinAskedAt)) return;
   membership.joinAskedAt = s.now;
   membership.askedToJoin = true;
@@ -528,9 +531,9 @@ export function onMoved(s: ReplicaState, address: string): void {
  * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
  * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no newcomer.
  */
-export function trackFirstVote(s: ReplicaState, key: PeerKey, list: readonly Member[]): void {
+export function trackFirstVote(s: ReplicaState, key: PeerKey, voterSet: readonly Member[]): void {
   const { bound, newcomers } = s.membership as MembershipState;
-  if (key === s.self.key ? list.length > 1 : bound) newcomers.set(key, s.now);
+  if (key === s.self.key ? voterSet.length > 1 : bound) newcomers.set(key, s.now);
 }
 
 /** True for a peer that has never been a voter, or first became one less than `ms` ago. */

@@ -14,9 +14,10 @@ export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {
   const peer = s.peers.get(id);
   if (peer === undefined || peer.diverged || s.stopped) return;
   peer.diverged = true;
-  const lists = activeVoterIds(s);
+  const voterSets = activeVoterIds(s);
   const differs = ({ id }: { readonly id: PeerId }): boolean => s.peers.get(id)?.diverged === true;
-  const outvoted = lists.length > 0 && lists.every((list) => isQuorum(list, differs));
+  const outvoted =
+    voterSets.length > 0 && voterSets.every((voterSet) => isQuorum(voterSet, differs));
   if (outvoted) stop(s);
   else if (peer.hasConnection) disconnect(s, id, 'DIVERGED');
   emit(s, { kind: 'diverged', peer: id, seq, stopped: s.stopped });

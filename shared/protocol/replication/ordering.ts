@@ -19,14 +19,17 @@ const HELD_BYTES_MAX = 8 * 1024 * 1024;
  * Token bucket shared by all strangers: bytes per second, and burst size. Excess messages are dropped, and honest
  * authors resubmit them. Without it, the holder of an old invite could delay all other messages.
  */
-const STRANGERS = { rate: 1024 * 1024, capacity: 2 * 1024 * 1024 };
+const SHARED_STRANGER_BUCKET = { rate: 1024 * 1024, capacity: 2 * 1024 * 1024 };
 /** Minimum cost of a message in the bucket, since a short one costs more than its bytes: 128 messages per second. */
 const STRANGERS_MESSAGE_BYTES_MIN = 8 * 1024;
 /**
  * Per-peer token bucket for when the shared one is empty: one short message per second, bursts of four. It keeps a
  * flooding peer from starving a joining one.
  */
-const STRANGER = { rate: STRANGERS_MESSAGE_BYTES_MIN, capacity: 4 * STRANGERS_MESSAGE_BYTES_MIN };
+const PER_STRANGER_BUCKET = {
+  rate: STRANGERS_MESSAGE_BYTES_MIN,
+  capacity: 4 * STRANGERS_MESSAGE_BYTES_MIN,
+};
 
 /** A message to be ordered, and the peer that sent it. */
 export interface Submission {
@@ -66,7 +69,7 @@ export interface Ordering {
 
 /** Creates the token bucket shared by all strangers. */
 export function allowanceForStrangers(): TokenBucket {
-  return new TokenBucket(STRANGERS, 0);
+  return new TokenBucket(SHARED_STRANGER_BUCKET, 0);
 }
 
 /** Charges a stranger's messages to the rate limit; false if they exceed it. */
@@ -85,7 +88,7 @@ export function takeStrangerTokens(
     return true;
   }
   // The shared bucket is empty. The per-peer bucket still admits messages at human typing speed.
-  peer.allowance ??= new TokenBucket(STRANGER, s.now);
+  peer.allowance ??= new TokenBucket(PER_STRANGER_BUCKET, s.now);
   if (peer.allowance.left(s.now) < bytes) return false;
   peer.allowance.take(bytes);
   return true;

@@ -44,8 +44,8 @@ export const arbitraryMember: fc.Arbitrary<Member> = fc.record({
 export const arbitraryMembers: fc.Arbitrary<Member[]> = fc
   .uniqueArray(arbitraryMember, { minLength: 1, maxLength: 5, selector: (m) => m.id })
   .map((members) => members.toSorted((a, b) => a.id - b.id));
-const arbitraryElectorate = arbitraryMembers.map((list) =>
-  list.map(({ id, key }) => ({ id, key })),
+const arbitraryElectorate = arbitraryMembers.map((voterSet) =>
+  voterSet.map(({ id, key }) => ({ id, key })),
 );
 export const arbitraryMessage: fc.Arbitrary<Message> = fc.record({
   id: arbitraryId,
@@ -61,7 +61,7 @@ const arbitraryMessages = fc.array(arbitraryMessage, { minLength: 1, maxLength: 
 const arbitraryLogView: fc.Arbitrary<LogSummary> = fc.record({
   last: arbitraryPosition,
   commitIndex: arbitraryInteger,
-  lists: fc.array(arbitraryElectorate, { minLength: 1, maxLength: 2 }),
+  voterSets: fc.array(arbitraryElectorate, { minLength: 1, maxLength: 2 }),
 });
 
 /** Entries in a row after `prev`. */
@@ -70,7 +70,7 @@ function arbitraryEntries(prev: Position): fc.Arbitrary<Entry[]> {
     arbitraryMessage.map((message) => ({ ...message, kind: 'message' as const })),
     fc
       .tuple(arbitraryMessage, arbitraryMembers)
-      .map(([m, list]) => ({ ...m, body: encodeVoters(list), kind: 'voters' as const })),
+      .map(([m, voterSet]) => ({ ...m, body: encodeVoters(voterSet), kind: 'voters' as const })),
     arbitraryMessage.map((m) => ({ ...m, body: new Uint8Array(0), kind: 'leader' as const })),
   );
   const one = fc.record({ content, epoch: fc.option(arbitraryEpoch), hash: arbitraryHash });
@@ -122,7 +122,7 @@ const fields: FieldsByKind = {
   election: fc.record({
     round: arbitraryInteger,
     last: arbitraryPosition,
-    list: arbitraryElectorate,
+    voterSet: arbitraryElectorate,
   }),
   answer: round,
   support: fc.tuple(round, arbitraryLogView).map(([a, b]) => ({ ...a, ...b })),

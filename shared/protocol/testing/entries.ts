@@ -85,7 +85,7 @@ export function durable(entries: readonly Entry[], commitIndex: number): Durable
     commitIndex,
     tail: entries,
     tailPrev: { position: POSITION_ZERO, hash: hashZero },
-    lists: [],
+    voterSets: [],
     pending: [],
     lastOwn: null,
     known: [],

@@ -60,14 +60,14 @@ const CODECS: { readonly [K in Kind]: Codec<MessageOf<K>> } = {
     write: (w, message) => {
       w.u53(message.round);
       writePosition(w, message.last);
-      writeElectorate(w, message.list);
+      writeElectorate(w, message.voterSet);
     },
     read: (r) => {
       const round = r.u53();
       const last = readPosition(r);
-      const list = readElectorate(r);
-      if (list.length === 0 && last.seq > 0) r.fail('empty list of voters');
-      return { kind: 'election', round, last, list };
+      const voterSet = readElectorate(r);
+      if (voterSet.length === 0 && last.seq > 0) r.fail('empty list of voters');
+      return { kind: 'election', round, last, voterSet };
     },
   },
   answer: {
@@ -333,11 +333,11 @@ function writeIds(w: ByteWriter, ids: readonly string[]): void {
   for (const id of ids) w.uuid(id);
 }
 
-function writeElectorate(w: ByteWriter, list: VoterIds): void {
-  assert(list.length <= VOTERS_MAX, 'too many voters');
-  w.u16(list.length);
+function writeElectorate(w: ByteWriter, voterSet: VoterIds): void {
+  assert(voterSet.length <= VOTERS_MAX, 'too many voters');
+  w.u16(voterSet.length);
   let before = 0;
-  for (const { id, key } of list) {
+  for (const { id, key } of voterSet) {
     assert(id > before, 'electorate is not ascending');
     w.peer(id);
     w.key(key);
@@ -348,11 +348,11 @@ function writeElectorate(w: ByteWriter, list: VoterIds): void {
 function writeLogView(w: ByteWriter, view: LogSummary): void {
   writePosition(w, view.last);
   w.u53(view.commitIndex);
-  assert(view.lists.length <= 2, 'more than two active voter sets');
-  w.u8(view.lists.length);
-  for (const list of view.lists) {
-    assert(list.length > 0, 'empty list of voters');
-    writeElectorate(w, list);
+  assert(view.voterSets.length <= 2, 'more than two active voter sets');
+  w.u8(view.voterSets.length);
+  for (const voterSet of view.voterSets) {
+    assert(voterSet.length > 0, 'empty list of voters');
+    writeElectorate(w, voterSet);
   }
 }
 
@@ -408,21 +408,21 @@ function readLogView(r: ByteReader): LogSummary {
   const commitIndex = r.u53();
   const count = r.u8();
   if (count > 2) r.fail('more than two active voter sets');
-  const lists: VoterIds[] = [];
+  const voterSets: VoterIds[] = [];
   for (let i = 0; i < count && r.error === null; i++) {
-    const list = readElectorate(r);
-    if (list.length === 0) r.fail('empty list of voters');
-    lists.push(list);
+    const voterSet = readElectorate(r);
+    if (voterSet.length === 0) r.fail('empty list of voters');
+    voterSets.push(voterSet);
   }
-  return { last, commitIndex, lists };
+  return { last, commitIndex, voterSets };
 }
 
 function readElectorate(r: ByteReader): VoterIds {
   const count = r.count(r.u16(), 4 + KEY_BYTES);
-  const list: Pick<Member, 'id' | 'key'>[] = [];
-  for (let i = 0; i < count; i++) list.push({ id: r.peer(), key: r.key() });
-  if (list.length > 0) checkVoterSet(r, list);
-  return list;
+  const voterSet: Pick<Member, 'id' | 'key'>[] = [];
+  for (let i = 0; i < count; i++) voterSet.push({ id: r.peer(), key: r.key() });
+  if (voterSet.length > 0) checkVoterSet(r, voterSet);
+  return voterSet;
 }
 
 function readRun(r: ByteReader): ProvisionalRun {

@@ -280,10 +280,13 @@ export function decodeVoters(body: Uint8Array): Result<Member[], string> {
 }
 
 /** Fails unless the ids form a valid voter set. */
-export function checkVoterSet(reader: ByteReader, list: readonly { readonly id: number }[]): void {
-  if (list.length === 0) reader.fail('empty list of voters');
-  if (list.length > VOTERS_MAX) reader.fail('too many voters');
-  checkAscending(reader, list);
+export function checkVoterSet(
+  reader: ByteReader,
+  voterSet: readonly { readonly id: number }[],
+): void {
+  if (voterSet.length === 0) reader.fail('empty list of voters');
+  if (voterSet.length > VOTERS_MAX) reader.fail('too many voters');
+  checkAscending(reader, voterSet);
 }
 
 function writeCanonical(writer: ByteWriter, entry: UnhashedEntry, body = entry.body): void {

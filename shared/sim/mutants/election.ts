@@ -36,8 +36,8 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'trust.ts',
-        find: 'for (const [by, lists] of s.reportedVoterSets) {',
-        replace: 'for (const [by, lists] of []) {',
+        find: 'for (const [by, voterSets] of s.reportedVoterSets) {',
+        replace: 'for (const [by, voterSets] of []) {',
       },
     ],
     within: null,
@@ -49,7 +49,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);',
+        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.voterSet, s.self);',
         replace: 'return behind <= s.config.farBehindEntries;',
       },
     ],
@@ -111,8 +111,8 @@ export const electionMutants: readonly Mutant[] = [
       },
       {
         file: 'election/election.ts',
-        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.list, s.self);',
-        replace: 'return behind > 0 && isInVoterSet(election.list, s.self);',
+        find: 'return behind <= s.config.farBehindEntries && isInVoterSet(election.voterSet, s.self);',
+        replace: 'return behind > 0 && isInVoterSet(election.voterSet, s.self);',
       },
     ],
     within: null,

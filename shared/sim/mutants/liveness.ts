@@ -104,9 +104,9 @@ export const livenessMutants: readonly Mutant[] = [
       },
       {
         file: 'membership/membership.ts',
-        find: 'if (!mayChange && isSelfCurrent(s, list.voters)) return;',
+        find: 'if (!mayChange && isSelfCurrent(s, voterSet.voters)) return;',
         replace:
-          'if (!s.membership.leaving && !mayChange && isSelfCurrent(s, list.voters)) return;',
+          'if (!s.membership.leaving && !mayChange && isSelfCurrent(s, voterSet.voters)) return;',
       },
     ],
     within: 2_000,

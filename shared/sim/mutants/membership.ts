@@ -43,7 +43,7 @@ export const membershipMutants: readonly Mutant[] = [
     name: 'old-lists-count',
     breaks: 'Where a group has gone on, only the lists from there on count (E16).',
     script: 'membership/goes-on-alone.txt',
-    edits: [{ file: 'log.ts', find: 'durable.listsFrom ?? 1', replace: '1' }],
+    edits: [{ file: 'log.ts', find: 'durable.voterSetsFrom ?? 1', replace: '1' }],
     within: null,
   },
   {

@@ -29,7 +29,7 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: 'return newest.seq <= s.commitIndex ? [newest] : lists.slice(-2);',
+        find: 'return newest.seq <= s.commitIndex ? [newest] : voterSets.slice(-2);',
         replace: 'return [newest];',
       },
     ],
@@ -285,8 +285,8 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'if (list.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;',
-        replace: 'if (list === null) return;',
+        find: 'if (voterSet.seq > s.commitIndex || role.leaderSeq > s.commitIndex) return;',
+        replace: 'if (voterSet === null) return;',
       },
     ],
     within: 5_000,
@@ -345,9 +345,9 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'quorum: isQuorumOfEach(s, best.lists, (id) => views.has(id)),',
+        find: 'quorum: isQuorumOfEach(s, best.voterSets, (id) => views.has(id)),',
         replace:
-          "quorum: isQuorumOfEach(s, must(views.get(s.self.id), 'own').lists, (id) => views.has(id)),",
+          "quorum: isQuorumOfEach(s, must(views.get(s.self.id), 'own').voterSets, (id) => views.has(id)),",
       },
     ],
     within: null,

@@ -88,14 +88,17 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
       { kind: 'mark', seq: entry.seq },
     );
   }
-  const lists = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
+  const voterEntries = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
   const later = await readAllEntries(store, { from: keep + 1, to: Infinity });
   const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
   const ops: readonly WriteOp[] = [
     { kind: 'add-pending', messages, at: 'front' },
     { kind: 'cut', after: keep },
     ...firstVoterSet,
-    ...knownPeersInFork(durable.known, lists).map((peer): WriteOp => ({ kind: 'know', peer })),
+    ...knownPeersInFork(durable.known, voterEntries).map((peer): WriteOp => ({
+      kind: 'know',
+      peer,
+    })),
   ];
   await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
   // By definition this folder has the fork's whole history.
